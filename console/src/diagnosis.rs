@@ -28,7 +28,7 @@ pub(crate) fn passages(session: &Session, passages: &[Passage], cib: &Cib) -> Ma
 /// An item of a list, with a button if it is a remedy that the console can carry out.
 pub(crate) fn entry(session: &Session, item: &Item, cib: &Cib) -> Markup {
     if let Item::Remedy { condition, measure, effect, .. } = item
-        && let Some(wish) = Wish::of_measure(measure, cib)
+        && let Some(wish) = Wish::of_measure_in(measure, cib)
     {
         return html! { (condition) (suggestion(session, &wish)) " → " (effect) };
     }

@@ -7,7 +7,6 @@ use pengine::Cib;
 use pengine::cib::edit::{MoveKind, moves};
 use pengine::explain::{self, Measure};
 use pengine_control::{Change, NodeChange, ResourceChange};
-use pengine_controller::verdict::Remedy;
 use serde::{Deserialize, Serialize};
 
 use crate::layout::token_field;
@@ -57,35 +56,32 @@ impl Wish {
         Self { node: node.to_owned(), ..self }
     }
 
-    /// The wish that carries out a remedy which the engine has found for a CIB, if the console has one.
-    pub(crate) fn of_measure(measure: &Measure, cib: &Cib) -> Option<Self> {
-        let Measure::Change { change } = measure else { return None };
+    /// The wish that carries out a remedy, if the console has one.
+    pub(crate) fn of_measure(measure: &Measure) -> Option<Self> {
+        let change = match measure {
+            Measure::Change { change } => change,
+            Measure::CleanupEverywhere { resource } => return Some(Self::new(Action::Cleanup, resource)),
+            Measure::ClearMoves { resource } => return Some(Self::new(Action::Clear, resource)),
+            Measure::ConfirmOff { node } => return Some(Self::new(Action::ConfirmOff, node)),
+            _ => return None,
+        };
         Some(match change {
             explain::Change::Cleanup { resource, node } => Self::new(Action::Cleanup, resource).on(node),
             explain::Change::LeaveStandby { node } => Self::new(Action::Online, node),
             explain::Change::LeaveMaintenance { node } => Self::new(Action::EndMaintenance, node),
             explain::Change::Manage { resource } => Self::new(Action::Manage, resource),
             explain::Change::Start { resource } => Self::new(Action::Start, resource),
-            explain::Change::Remove { constraint } => {
-                let found = moves(cib.root()).find(|found| found.element.id() == Some(constraint));
-                let ban = found.filter(|found| found.kind == MoveKind::Ban)?;
-                Self::new(Action::Clear, ban.resource).on(ban.node?)
-            }
             _ => return None,
         })
     }
 
-    /// The wish that carries out the remedy of an issue, if the console has one.
-    pub(crate) fn of_remedy(remedy: &Remedy) -> Option<Self> {
-        Some(match remedy {
-            Remedy::Cleanup { resource, node } => Self::new(Action::Cleanup, resource).on(node.as_deref().unwrap_or_default()),
-            Remedy::ClearBans { resource } => Self::new(Action::Clear, resource),
-            Remedy::Start { resource } => Self::new(Action::Start, resource),
-            Remedy::Manage { resource } => Self::new(Action::Manage, resource),
-            Remedy::EndNodeMaintenance { node } => Self::new(Action::EndMaintenance, node),
-            Remedy::ConfirmOff { node } => Self::new(Action::ConfirmOff, node),
-            _ => return None,
-        })
+    /// The same for a remedy that was found for a CIB. It may remove the constraint of a ban.
+    pub(crate) fn of_measure_in(measure: &Measure, cib: &Cib) -> Option<Self> {
+        let Measure::Change { change: explain::Change::Remove { constraint } } = measure else {
+            return Self::of_measure(measure);
+        };
+        let ban = moves(cib.root()).find(|found| found.element.id() == Some(constraint) && found.kind == MoveKind::Ban)?;
+        Some(Self::new(Action::Clear, ban.resource).on(ban.node?))
     }
 
     /// The change that the daemon makes.
@@ -198,13 +194,14 @@ mod tests {
             (Quorum, None),
         ];
         for (change, label) in expected {
-            assert_eq!(Wish::of_measure(&Measure::Change { change }, &cib).map(|wish| wish.label()).as_deref(), label);
+            assert_eq!(Wish::of_measure_in(&Measure::Change { change }, &cib).map(|wish| wish.label()).as_deref(), label);
         }
     }
 
     #[test]
-    fn a_button_does_exactly_what_the_remedy_says() {
-        let label = |remedy| Wish::of_remedy(&remedy).map(|wish| wish.label());
+    fn a_button_does_exactly_what_the_remedy_of_an_issue_says() {
+        use pengine_controller::verdict::Remedy;
+        let label = |remedy: Remedy| Wish::of_measure(&remedy.measure()?).map(|wish| wish.label());
         let cleanup = Remedy::Cleanup { resource: "db".to_owned(), node: Some("n1".to_owned()) };
         assert_eq!(label(cleanup).as_deref(), Some("Clean up the failures of db on n1"));
         assert_eq!(label(Remedy::EndMaintenance { resource: "web".to_owned() }), None);

@@ -164,7 +164,7 @@ fn an_unmanaged_member_keeps_its_group_on_a_banned_node() {
     assert!(text.contains("doesn't manage vip") && !text.contains("outweighs"), "{text}");
     let text = about("web", &input);
     assert!(
-        text.contains("resource manage vip -> then vip runs on elm (it is in the group web); also, shop runs on elm"),
+        text.contains("resource manage vip -> then vip runs on elm (it is in the group web); also shop moves to elm"),
         "{text}"
     );
 }
@@ -211,4 +211,19 @@ fn a_container_that_was_probed_everywhere_is_certainly_stopped() {
     }
     let text = String::from_utf8(pengine().args(["explain", "httpd"]).arg(&file).output().unwrap().stdout).unwrap();
     assert!(text.contains("httpd-podman-1: stopped\n"), "{text}");
+}
+
+/// The stickiness keeps it on its new node, so no change that is tried moves it back.
+#[test]
+fn a_cleanup_is_offered_for_a_node_that_the_resource_would_not_return_to() {
+    let input = with_meta(&Input::healthy(), r#"type="IPaddr2">"#, "migration-threshold", "1");
+    let count = "<nvpair id='count' name='fail-count-vip#monitor_10000' value='1'/>";
+    let attributes = format!(
+        "<transient_attributes id='2'><instance_attributes id='of-elm'>{count}</instance_attributes></transient_attributes>"
+    );
+    let text = about("vip", &input.with(r#"<lrm id="2">"#, &format!(r#"{attributes}<lrm id="2">"#)));
+    assert!(
+        text.contains("resource cleanup vip elm -> then vip may run there again") && !text.contains("not be enough"),
+        "{text}"
+    );
 }

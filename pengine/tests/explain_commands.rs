@@ -70,7 +70,10 @@ fn obstacles() -> Vec<String> {
     all.extend([
         with(format!(r#"<group id="site">{}{}</group>"#, primitive("a", &stopped()), primitive("web", &stopped()))),
         with(format!(r#"<clone id="web">{}{}</clone>"#, stopped(), primitive("a", &stopped()))),
-        with(format!(r#"<clone id="web">{}{}</clone>"#, meta("promotable", "true"), primitive("a", ""))),
+        cluster(&[
+            ("resources", &format!(r#"<clone id="web">{}{}</clone>"#, meta("promotable", "true"), primitive("a", ""))),
+            ("transient", &set("instance_attributes", "master-a", "-1")),
+        ]),
         with(format!(r#"<primitive id="web" class="stonith" type="fence_dummy">{}</primitive>"#, stopped())),
         with(format!(r#"<bundle id="web"><podman image="site"/>{}</bundle>"#, meta("maintenance", "true"))),
         cluster(&[("defaults", &(meta("resource-stickiness", "1") + &stopped()))]),

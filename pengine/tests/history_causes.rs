@@ -129,7 +129,8 @@ fn a_takeover_proves_the_fencing_of_a_node_that_is_back() {
     let healthy = Input::healthy();
     let back = healthy.without_records_of_oak();
     let start = |input: Input, entry| {
-        input.set(entry, "operation", "start").set(entry, "rc-code", 0).set(entry, "last-rc-change", 1_767_225_730)
+        let input = input.set(entry, "operation", "start").set(entry, "transition-key", "1:2:0:dc");
+        input.set(entry, "rc-code", 0).set(entry, "last-rc-change", 1_767_225_730)
     };
     let taken_over = ["id=\"vip_last_0", "id=\"shop_last_0"].into_iter().fold(back.clone(), start);
     for (last, outcome) in [(taken_over, "; move vip, shop from oak to elm [done]"), (back, " [outcome unknown]")] {

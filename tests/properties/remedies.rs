@@ -1,9 +1,10 @@
 //! What `explain` advises has the effect that it promises, stops nothing else, and cuts no dependency.
 
 use pengine::Cib;
+use pengine::audit::Audit;
 use pengine::cib::ElementRef;
-use pengine::explain::{Part, diagnose, explain_difference};
-use pengine::report::document::Role;
+use pengine::explain::{Part, diagnose};
+use pengine_controller::scenario::Question;
 use proptest::prelude::*;
 
 use super::random_cluster::clusters;
@@ -19,14 +20,13 @@ fn dependencies(cib: &Cib) -> Vec<String> {
     constraints.into_iter().filter(|at| at.name() != "rsc_location").map(text).collect()
 }
 
-/// Whether a primitive is active now, and stays so.
-fn runs_on(part: &Part) -> bool {
-    !part.active_on.is_empty() && is_up(part)
+fn is_device(cib: &Cib, id: &str) -> bool {
+    cib.root().descendants().any(|element| element.id() == Some(id) && element.attr("class") == Some("stonith"))
 }
 
-/// Whether a primitive will be active.
-fn is_up(part: &Part) -> bool {
-    part.assigned_to.is_some() && part.next_role > Role::Stopped
+/// The services that run when the cluster has come to rest.
+fn services_at_rest(cib: &Cib) -> Vec<String> {
+    Audit::begin(cib, &settings()).report(Vec::new()).services
 }
 
 proptest! {
@@ -36,19 +36,22 @@ proptest! {
     fn remedies_do_what_they_promise(cluster in clusters()) {
         let text = cluster.to_xml();
         let (cib, settings) = (parse(&text), settings());
+        // An audit of a CIB without histories assumes that all nodes are online.
+        prop_assume!(text.contains("<lrm_resource "));
+        let before = services_at_rest(&cib);
         let resources: Vec<String> = cib.resources().into_iter().flat_map(ElementRef::children).filter_map(|at| at.id().map(str::to_owned)).collect();
         for resource in resources.iter().take(4) {
             let Ok(diagnosis) = diagnose(&cib, &settings, resource, None) else { continue };
             for remedy in diagnosis.answer.into_iter().flat_map(|answer| answer.remedies) {
                 let changed = remedy.measure.carry_out(&cib, &settings);
                 prop_assert_eq!(dependencies(&cib), dependencies(&changed), "{:?}", remedy);
-                let difference = explain_difference([(&cib, &settings), (&changed, &settings)], None).unwrap();
-                for at in &difference.resources {
-                    let (Some(first), Some(second)) = (&at.first, &at.second) else { continue };
-                    if let Some(effect) = remedy.effect.as_ref().filter(|effect| effect.resource == at.resource) {
-                        prop_assert_eq!(effect, second, "{:?}", remedy);
-                    }
-                    prop_assert!(!runs_on(first) || is_up(second), "{:?} stops {:?}", remedy, at);
+                let after = services_at_rest(&changed);
+                let is_needed = |service: &&String| !is_device(&cib, service);
+                prop_assert!(before.iter().filter(is_needed).all(|service| after.contains(service)), "{:?} stops {:?}", remedy, before);
+                if let Some(Part { resource, assigned_to: Some(node), .. }) = &remedy.effect {
+                    let answer = Question::default().expect(&format!("{resource} on {node}")).answer(&changed, &settings);
+                    // The parts of a bundle are no subjects of expectations.
+                    prop_assert!(answer.as_ref().is_err() || answer.is_ok_and(|answer| answer.holds), "{:?}", remedy);
                 }
             }
         }

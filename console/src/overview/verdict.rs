@@ -83,7 +83,7 @@ fn entry(session: &Session, problems: &[&Issue]) -> Markup {
         }
         @if is_of_service { a href=(service_path(subject)) { "Why?" } " " }
         @if is_of_node { a href=(node_path(subject)) { "Show the node" } " " }
-        @match remedy.and_then(Wish::of_remedy) {
+        @match remedy.and_then(|remedy| Wish::of_measure(&remedy.measure()?)) {
             Some(wish) => (suggestion(session, &wish)),
             None if kind == ProblemKind::NoFenceDevice && remedy.is_some() => a href="/create/recipe/fencing" { "Create fence devices" },
             // The page of the service explains it without a command.

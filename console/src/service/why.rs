@@ -153,7 +153,7 @@ impl<'d> Why<'d> {
 fn remedies(session: &Session, items: &[Item], cib: &Cib) -> Markup {
     let cleanup = |item: &Item| {
         let Item::Remedy { condition, measure, .. } = item else { return None };
-        Wish::of_measure(measure, cib).filter(|wish| wish.action == Action::Cleanup).map(|wish| (*condition, wish.subject))
+        Wish::of_measure_in(measure, cib).filter(|wish| wish.action == Action::Cleanup).map(|wish| (*condition, wish.subject))
     };
     html! {
         ul.remedies {

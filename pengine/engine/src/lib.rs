@@ -61,12 +61,12 @@ pub mod simulate {
 }
 
 /// The search for changes that make a cluster do what somebody expects. The controller has the language of expectations.
-#[cfg(feature = "check")]
 #[doc(hidden)]
 pub mod search {
     pub use crate::analysis::search::{
         Act, Aim, Course, Danger, Effort, Events, Expectations, Future, Hold, Miss, Places, SideEffect, Step,
     };
+    #[cfg(feature = "check")]
     pub use crate::report::explain::why_not::{Judged, Solution, WhyNot};
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::config::{Config, ConfigBuilder};
+use pengine::explain::{self, Measure};
 use pengine::record::ticket_states;
 use pengine::{Cib, NodeState};
 use pengine_control::{self as control, CibChange, Lifetime, NodeChange, ResourceChange, TicketChange};
@@ -48,6 +49,29 @@ impl Change {
     /// Replaces the whole configuration. That also ends each standby, maintenance, stop, move and ban that it doesn't have.
     pub fn replace(config: Config) -> Self {
         Self::of_document(config.cib().clone())
+    }
+
+    /// The change that carries out a remedy of a diagnosis, if one change does that.
+    #[must_use]
+    pub fn of_measure(measure: &Measure) -> Option<Self> {
+        Some(match measure {
+            Measure::CleanupEverywhere { resource } => Self::cleanup(resource),
+            Measure::ClearMoves { resource } => Self::clear_moves(resource),
+            Measure::ConfirmOff { node } => Self::confirm_off(node),
+            Measure::Change { change } => match change {
+                explain::Change::Cleanup { resource, node } => {
+                    Self::of_resource(resource, ResourceChange::Cleanup { node: Some(node.clone()) })
+                }
+                explain::Change::LeaveStandby { node } => Self::standby(node, false),
+                explain::Change::LeaveMaintenance { node } => Self::maintenance(node, false),
+                explain::Change::Manage { resource } => Self::manage(resource, true),
+                explain::Change::Start { resource } => Self::start(resource),
+                explain::Change::Grant { ticket } => Self::ticket(ticket, true),
+                explain::Change::Remove { constraint } => Self::remove(constraint),
+                _ => return None,
+            },
+            _ => return None,
+        })
     }
 
     /// Moves all resources away from a node, or ends that.

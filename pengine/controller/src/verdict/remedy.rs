@@ -1,6 +1,6 @@
 //! What ends an issue.
 
-use pengine::explain::SettingPlace;
+use pengine::explain::{Change, Measure, SettingPlace};
 use pengine::fencing::WatchdogObstacle;
 use pengine::wanted::{Hindrance, Restraint, Shortfall};
 use serde::{Deserialize, Serialize};
@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 /// The transient attribute by which people request the fencing of a node.
 pub const TERMINATE: &str = "terminate";
 
-/// What ends an issue, or shows more about it. It prints as a command where there is one.
+/// What ends an issue, or shows more about it, in the form that nodes of all versions send each other. Commands and buttons are made
+/// from its [`Measure`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Remedy {
     Cleanup {
@@ -84,6 +85,29 @@ impl Remedy {
     #[must_use]
     pub fn cleanup(resource: &str) -> Self {
         Self::Cleanup { resource: pengine::base_name(resource).to_owned(), node: None }
+    }
+
+    /// The change that it stands for. None if it is only advice.
+    #[must_use]
+    pub fn measure(&self) -> Option<Measure> {
+        let change = |change| Measure::Change { change };
+        Some(match self.clone() {
+            Self::Cleanup { resource, node: Some(node) } => change(Change::Cleanup { resource, node }),
+            Self::Cleanup { resource, node: None } => Measure::CleanupEverywhere { resource },
+            Self::ClearBans { resource } => Measure::ClearMoves { resource },
+            Self::Start { resource } => change(Change::Start { resource }),
+            Self::Manage { resource } => change(Change::Manage { resource }),
+            Self::EndMaintenance { resource } => {
+                Measure::SetMeta { resource, name: "maintenance".to_owned(), value: "false".to_owned() }
+            }
+            Self::EndNodeMaintenance { node } => change(Change::LeaveMaintenance { node }),
+            Self::SetOption { name, value } => Measure::SetOption { name, value: value.to_string() },
+            Self::SetDefault { name, value } => Measure::SetDefault { name, value: value.to_string() },
+            Self::SetInTemplate { template, name, value } => Measure::in_template(&template, &name, &value.to_string()),
+            Self::ConfirmOff { node } => Measure::ConfirmOff { node },
+            Self::WithdrawFencing { node } => Measure::without_transient(&node, TERMINATE),
+            _ => return None,
+        })
     }
 
     pub(super) fn end_of_cluster_maintenance() -> Self {

@@ -9,7 +9,7 @@ use pengine::{Objection, pengine_command};
 use pengine_control::{FailedFencing, Failure};
 
 use super::failures::reason_of;
-use super::{Absence, Aftermath, Issue, IssueKind, Remedy, TERMINATE};
+use super::{Absence, Aftermath, Issue, IssueKind, Remedy};
 
 /// Where the repair of a former primary is described.
 pub(crate) const REPAIR_GUIDE: &str = "the manual's guide \"A PostgreSQL cluster\" (/usr/share/doc/pengine/docs/database.md)";
@@ -320,22 +320,6 @@ fn restraint_text(restraint: &Restraint) -> &'static str {
 impl fmt::Display for Remedy {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&match self {
-            Self::Cleanup { resource, node: None } => pengine_command(&["resource", "cleanup", resource]),
-            Self::Cleanup { resource, node: Some(node) } => pengine_command(&["resource", "cleanup", resource, node]),
-            Self::ClearBans { resource } => pengine_command(&["resource", "clear", resource]),
-            Self::Start { resource } => pengine_command(&["resource", "start", resource]),
-            Self::Manage { resource } => pengine_command(&["resource", "manage", resource]),
-            Self::EndMaintenance { resource } => pengine_command(&["resource", "maintenance", resource, "off"]),
-            Self::EndNodeMaintenance { node } => pengine_command(&["node", "maintenance", node, "off"]),
-            Self::SetOption { name, value } => pengine_command(&["property", &format!("{name}={value}")]),
-            Self::SetDefault { name, value } => pengine_command(&["configure", "rsc_defaults", &format!("{name}={value}")]),
-            Self::SetInTemplate { template, name, value } => {
-                pengine_command(&["configure", "set", &format!("{template}.meta.{name}"), &value.to_string()])
-            }
-            Self::ConfirmOff { node } => pengine_command(&["node", "confirm-off", node]),
-            Self::WithdrawFencing { node } => {
-                pengine_command(&["node", "attribute", "delete", node, TERMINATE, "--lifetime=reboot"])
-            }
             Self::DeleteNode { node } => pengine_command(&["configure", "delete", node]),
             Self::Explain { resource } => pengine_command(&["explain", resource]),
             Self::ShowHistory { node } => pengine_command(&["history", "--node", node]),
@@ -364,6 +348,7 @@ impl fmt::Display for Remedy {
                 .to_owned(),
             Self::RepairWatchdog(obstacle) => obstacle.remedy().to_owned(),
             Self::Reported(text) => text.clone(),
+            change => change.measure().map(|measure| measure.instruction()).unwrap_or_default(),
         })
     }
 }

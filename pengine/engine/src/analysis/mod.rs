@@ -18,7 +18,6 @@ mod outdated_parameters;
 pub mod reason;
 pub mod record;
 pub mod resource_settings;
-#[cfg(feature = "check")]
 pub mod search;
 pub mod simulate;
 mod stuck;

@@ -68,10 +68,11 @@ pub(crate) use rules::date_passes;
 pub use rules::{expand_submatches, rule_passes};
 #[doc(hidden)]
 pub use scalar::{LeadingInteger, leading_integer, parse_integer};
-pub use setting_table::{CLONE_ATTRIBUTES, FENCE_PARAMETERS, META_ATTRIBUTES};
 #[doc(hidden)]
 #[cfg(feature = "check")]
-pub(crate) use setting_table::{ELEMENT_ATTRIBUTES, ON_FAIL, RARE_ATTRIBUTES};
+pub(crate) use setting_table::ON_FAIL;
+pub use setting_table::{CLONE_ATTRIBUTES, FENCE_PARAMETERS, META_ATTRIBUTES};
+pub(crate) use setting_table::{ELEMENT_ATTRIBUTES, RARE_ATTRIBUTES};
 #[doc(hidden)]
 pub use ties::{Tie, TieKind, tie};
 #[doc(hidden)]

@@ -38,7 +38,6 @@ pub const CLONE_ATTRIBUTES: &[KnownOption] = &[
 ];
 
 /// Meta-attributes that few people choose. All are for clones, and `ordered` is for groups, too.
-#[cfg(feature = "check")]
 #[rustfmt::skip]
 pub(crate) const RARE_ATTRIBUTES: &[KnownOption] = &[
     option("ordered", "", Boolean, "Start the members or instances one after the other"),
@@ -48,11 +47,9 @@ pub(crate) const RARE_ATTRIBUTES: &[KnownOption] = &[
 ];
 
 /// The reactions to a failed operation.
-#[cfg(feature = "check")]
 pub(crate) const ON_FAIL: &[&str] = &["ignore", "block", "stop", "restart", "standby", "fence", "demote", "restart-container"];
 
 /// The XML attributes that change decisions, by the names of their elements. Those with the mildest effects come first.
-#[cfg(feature = "check")]
 #[rustfmt::skip]
 pub(crate) const ELEMENT_ATTRIBUTES: &[(&str, KnownOption)] = {
     const SCORES: &[&str] = &["INFINITY", "100", "-100", "-INFINITY"];

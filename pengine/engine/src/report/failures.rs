@@ -6,8 +6,8 @@ use crate::cib::{ElementRef, TimeZone, parse_integer};
 use crate::model::{NodeId, PrintedKey, ResourceId, SchedulerState};
 use crate::read::history::{CountedFailures, FailCount, update_fail_count};
 
-use crate::analysis::record::Entry;
 use super::{Page, execution_text, exit_text};
+use crate::analysis::record::Entry;
 
 /// The fail counts of a node.
 pub(super) struct NodeFailures {

@@ -20,7 +20,9 @@ impl AgentCatalog {
                     "primitive" if element.child("instance_attributes").is_some() => configured.extend(agent_of(element)),
                     "template" => configured.extend(agent_of(element)),
                     // After a start, the agent's meta-data were certainly read.
-                    "lrm_resource" if Entry::all_in(element).any(|entry| entry.is_successful("start")) => recorded.extend(agent_of(element)),
+                    "lrm_resource" if Entry::all_in(element).any(|entry| entry.is_successful("start")) => {
+                        recorded.extend(agent_of(element))
+                    }
                     _ => {}
                 }
             }

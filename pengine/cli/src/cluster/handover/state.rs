@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::cib::{ElementRef, is_true};
-use pengine::record::{configured_remotes, Entry};
+use pengine::record::{Entry, configured_remotes};
 use pengine::transition::{Action, Work};
 use pengine::{Cib, Settings, Snapshot, schedule};
 use pengine_controller::core::change::{Editor, set_option};
@@ -43,8 +43,9 @@ fn has_failed_since(pending: &Entry<'_>) -> bool {
 
 /// Whether an operation of a resource has failed on some node.
 pub(super) fn has_failed(cib: &Cib, resource: &str) -> bool {
-    state_of(cib)
-        .any(|history| history.name() == "lrm_resource" && history.id() == Some(resource) && Entry::last_failure_in(history).is_some())
+    state_of(cib).any(|history| {
+        history.name() == "lrm_resource" && history.id() == Some(resource) && Entry::last_failure_in(history).is_some()
+    })
 }
 
 /// What keeps a cluster of these nodes from being quiet.

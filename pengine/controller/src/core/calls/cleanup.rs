@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Snapshot;
 use pengine::cib::{ElementRef, is_true};
-use pengine::record::{Entry, AgentName, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry};
+use pengine::record::{AgentName, Entry, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry};
 use pengine::report::document::Role;
 use pengine_control::{Change, Refusal, ResourceChange};
 
@@ -122,7 +122,9 @@ fn nodes_to_clean(context: &Context, node: Option<&str>) -> Vec<String> {
 pub(super) fn failed_primitives(context: &Context) -> BTreeSet<(String, String)> {
     let configured = context.document.primitives();
     let histories = context.document.histories().filter_map(|(node, history)| Some((node, history, history.id()?)));
-    let failed = histories.filter(|&(_, history, name)| !configured.have(name) || Entry::all_in(history).any(|entry| entry.has_failed() || entry.is_degraded()));
+    let failed = histories.filter(|&(_, history, name)| {
+        !configured.have(name) || Entry::all_in(history).any(|entry| entry.has_failed() || entry.is_degraded())
+    });
     let mut failed: BTreeSet<(String, String)> =
         failed.map(|(node, _, name)| (base_name(name).to_owned(), node.to_owned())).collect();
     let settings = context.engine_settings();

@@ -47,9 +47,8 @@ pub(super) fn forget_finished_migrations(context: &mut Context, probe: &Operatio
         return;
     }
     let has_left = |history: ElementRef<'_>| {
-        let is_departure = |entry: &Entry<'_>| {
-            entry.operation() == "migrate_to" && entry.element().attr("migrate_target") == Some(&probe.node)
-        };
+        let is_departure =
+            |entry: &Entry<'_>| entry.operation() == "migrate_to" && entry.element().attr("migrate_target") == Some(&probe.node);
         let stop = Entry::last_in(history).filter(|last| last.is_successful("stop"));
         Entry::all_in(history).find(is_departure).zip(stop).is_some_and(|(departure, stop)| departure.call() < stop.call())
     };

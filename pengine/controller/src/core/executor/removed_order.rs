@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Cib;
 use pengine::careful::{Plan, PlanStep, Precedence, StepWork};
-use pengine::record::Entry;
 use pengine::cib::ElementRef;
+use pengine::record::Entry;
 
 use super::independence::BusyResource;
 use crate::core::configurator::removal::configured_primitives;

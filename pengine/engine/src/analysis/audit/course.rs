@@ -22,6 +22,8 @@ pub struct Events {
     pub injections: Injections,
     /// Operations that fail when the cluster calls them: `RESOURCE_TASK_INTERVAL@NODE=STATUS`.
     pub failures: Vec<String>,
+    /// A CIB without histories gets no nodes online and no tickets, as it otherwise does.
+    pub(crate) takes_state_as_it_is: bool,
 }
 
 /// An action that services or nodes notice.
@@ -73,6 +75,8 @@ pub struct Course {
     pub(crate) first_places: Places,
     /// The nodes that wait for a fencing that nobody can carry out.
     pub(crate) unfenced: BTreeSet<String>,
+    /// The services that are unmanaged or blocked at the end, on any node.
+    pub(crate) unmanaged: BTreeSet<String>,
     pub(crate) is_settled: bool,
 }
 
@@ -89,7 +93,7 @@ pub(crate) struct Start {
 impl Start {
     /// Lets the events happen. A configuration without live state has its first start before them.
     pub fn of(mut cib: Cib, settings: &Settings, events: &Events) -> Result<Self, SimulateError> {
-        let (premises, is_new) = (Premises::default(), !has_live_state(&cib));
+        let (premises, is_new) = (Premises::default(), !has_live_state(&cib) && !events.takes_state_as_it_is);
         if is_new {
             premises.apply(&mut cib, settings)?;
         }
@@ -185,6 +189,8 @@ impl Observer for Recorder<'_> {
         let online = cluster.nodes.iter().map(|(_, node)| node).filter(|node| node.online);
         course.online = online.map(|node| (node.name.clone(), node.standby)).collect();
         course.has_quorum = cluster.has_quorum;
+        let unmanaged = leaves(cluster).filter(|&leaf| !cluster[leaf].managed);
+        course.unmanaged = unmanaged.map(|leaf| service_of(cluster, leaf).to_owned()).collect();
         let clones = cluster.top.iter().filter(|&&top| cluster[top].is_clone() && !cluster[top].removed);
         let surplus = clones.flat_map(|&clone| cluster.leaves(clone)).filter(|&leaf| cluster[leaf].removed);
         self.surplus = surplus

@@ -4,7 +4,6 @@
 
 mod agents;
 mod caveats;
-#[cfg(feature = "check")]
 pub(crate) mod course;
 mod environment;
 mod failed_stops;
@@ -41,6 +40,7 @@ use faults::Faults;
 use monitors::Unnoticed;
 use scope::{ExcerptScope, Scope};
 use services::Services;
+pub(crate) use services::service_of;
 use stability::{StableState, forget_restart_digests, run_until_stable};
 
 /// The version of the output format. It grows when a field goes away or changes its meaning, not when one is added.

@@ -60,7 +60,6 @@ impl Services {
     }
 
     /// The nodes of each service, with its role there.
-    #[cfg(feature = "check")]
     pub fn into_places(self) -> BTreeMap<String, Places> {
         self.places
     }
@@ -133,7 +132,7 @@ pub(super) fn leaves(cluster: &Cluster) -> impl Iterator<Item = ResourceId> {
 }
 
 /// The service that a primitive belongs to.
-pub(super) fn service_of(cluster: &Cluster, leaf: ResourceId) -> &str {
+pub(crate) fn service_of(cluster: &Cluster, leaf: ResourceId) -> &str {
     let is_inside = || cluster.ancestry(leaf).any(|at| cluster[at].is_clone());
     let bundle = cluster.bundle_of(leaf).filter(|_| !is_inside());
     &cluster[bundle.unwrap_or(leaf)].xml_id

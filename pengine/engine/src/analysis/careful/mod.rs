@@ -18,7 +18,6 @@ mod step;
 mod surplus_primaries;
 
 pub use connections::Connections;
-#[cfg(feature = "check")]
 pub(crate) use connections::names_in;
 pub use failed_promotions::{failed_promotions, lasting_failure};
 pub use idle_remotes::Idleness;

@@ -7,12 +7,13 @@
 
 mod action;
 mod change;
-mod change_search;
 mod context;
 mod diagnosis;
 mod difference;
 mod index;
+mod outlook;
 mod placement;
+mod preference;
 mod resource;
 mod sheet;
 
@@ -33,6 +34,7 @@ pub(crate) use diagnosis::{Doubt, Doubts, Spot, Troubles};
 #[cfg(feature = "check")]
 pub(crate) use diagnosis::{hints_about, unfenceable};
 pub use difference::{ActionNote, ClusterDifference, NodeDifference, ResourceDifference, ScoreDifference, explain_difference};
+pub(crate) use outlook::{Caveats, Next, Outlook, Presence, Proviso};
 pub use placement::{PlacementLink, PlacementReason};
 pub use resource::{Explanation, NodeVerdict, Part, ResourceKind, explain};
 pub use sheet::{CauseKind, ContributionNote, NodeScore, Relation, ScoreSheet};

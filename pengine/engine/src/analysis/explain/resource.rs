@@ -1,6 +1,5 @@
 //! Explains one resource: its placement, its scores on each node, and its actions.
 
-use super::change_search::smallest_change;
 use super::context::{ExplainContext, with_causes};
 use super::{ActionExplanation, ChangeNote, ContributionNote, FORMAT, NodeCondition, PlacementLink, Unknown};
 use crate::analysis::careful::{Policy, decide};
@@ -101,17 +100,14 @@ pub struct NodeVerdict {
 /// If there is no such resource or node.
 pub fn explain(cib: &Cib, settings: &Settings, resource: &str, node: Option<&str>) -> Result<Explanation, Unknown> {
     let settings = with_causes(settings);
-    explain_schedule(cib, &settings, &mut decide(cib, &settings, Policy::of(cib)), resource, node)
+    let mut schedule = decide(cib, &settings, Policy::of(cib));
+    let explanation = explain_schedule(&mut schedule, resource, node)?;
+    let context = ExplainContext::of(&schedule);
+    Ok(Explanation { change: context.smallest_change(context.resource(resource)?, node, &[])?, ..explanation })
 }
 
-/// Explains a resource in a schedule that has recorded its causes.
-pub(super) fn explain_schedule(
-    cib: &Cib,
-    settings: &Settings,
-    schedule: &mut Schedule<'_>,
-    resource: &str,
-    node: Option<&str>,
-) -> Result<Explanation, Unknown> {
+/// Explains a resource in a schedule that has recorded its causes. The smallest change is left out.
+pub(super) fn explain_schedule(schedule: &mut Schedule<'_>, resource: &str, node: Option<&str>) -> Result<Explanation, Unknown> {
     let (id, node) = {
         let context = ExplainContext::of(schedule);
         (context.resource(resource)?, node.map(|node| context.node(node)).transpose()?)
@@ -122,7 +118,6 @@ pub(super) fn explain_schedule(
     let mut explanation = context.explanation(id);
     let nodes = context.ranked(id).into_iter().filter(|at| node.is_none_or(|node| node == *at));
     explanation.nodes = nodes.map(|at| context.verdict(id, at, &counts)).collect();
-    explanation.change = smallest_change(cib, settings, &context, id, node);
     Ok(explanation)
 }
 

@@ -19,13 +19,13 @@ pub use crate::actions::digest::parameter_digest;
 pub use crate::cib::is_instance;
 #[doc(hidden)]
 pub use crate::read::history::result::EntryResult;
+pub(crate) use entry::LAST_ENTRY;
+#[doc(hidden)]
+pub use entry::{Entry, has_failed_stop, has_healed_failure, last_entry};
 #[doc(hidden)]
 pub use failure::{AWAITED_DAEMON, FAILED_FENCING, nodes_with_attribute};
 pub use failure::{Failure, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
-pub(crate) use entry::LAST_ENTRY;
-#[doc(hidden)]
-pub use entry::{Entry, has_failed_stop, has_healed_failure, last_entry};
 pub(crate) use outcome::OWN_ORIGIN;
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
 #[doc(hidden)]

@@ -94,6 +94,10 @@ pub(super) fn pairs<'c>(owner: ElementRef<'c>, kind: &'c str) -> impl Iterator<I
     owner.children_named(kind).flat_map(pairs_in)
 }
 
+pub(super) fn operations(resource: ElementRef<'_>) -> impl Iterator<Item = ElementRef<'_>> {
+    resource.children_named("operations").flat_map(|list| list.children_named("op"))
+}
+
 pub(super) fn pairs_in(set: ElementRef<'_>) -> impl Iterator<Item = (&str, &str)> {
     set.children_named("nvpair").filter_map(|pair| Some((pair.attr("name")?, pair.attr("value").unwrap_or_default())))
 }

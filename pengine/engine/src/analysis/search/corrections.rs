@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::candidate::{Candidate, Kind, pairs, pairs_in, set_meta, set_value};
+use super::candidate::{Candidate, Kind, operations, pairs, pairs_in, set_meta, set_value};
 use super::ties::{Ties, below};
 use crate::analysis::check::{Home, home_of};
 use crate::analysis::explain::{Measure, ValueList};
@@ -41,10 +41,6 @@ pub(super) fn all(ties: &Ties<'_>) -> Vec<Candidate> {
     }
     found.extend(references(ties));
     found
-}
-
-pub(super) fn operations(resource: ElementRef<'_>) -> impl Iterator<Item = ElementRef<'_>> {
-    resource.children_named("operations").flat_map(|list| list.children_named("op"))
 }
 
 /// The measures that set what a pair seems to mean, unless the cluster reads it as it is.

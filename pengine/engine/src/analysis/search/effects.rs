@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::ties::Ties;
 use super::{Act, Course, Step};
+use crate::analysis::explain::Part;
 use crate::model::Role;
 
 /// Something that happens to another primitive only because of a change.
@@ -41,6 +42,21 @@ pub enum SideEffect {
 }
 
 impl SideEffect {
+    /// Where it leaves its primitive, or the first instance that it changes.
+    pub(crate) fn to_part(&self) -> Part {
+        let (resource, nodes, role, next_role) = match self {
+            Self::Stop { resource, nodes } => (resource, nodes, Role::Started, Role::Stopped),
+            Self::Start { resource, nodes } => (resource, nodes, Role::Stopped, Role::Started),
+            Self::Move { resource, nodes } | Self::Restart { resource, nodes } => (resource, nodes, Role::Started, Role::Started),
+            Self::Promote { resource, nodes } => (resource, nodes, Role::Unpromoted, Role::Promoted),
+            Self::Demote { resource, nodes } => (resource, nodes, Role::Promoted, Role::Unpromoted),
+        };
+        let node = nodes.first().cloned();
+        let is_there = !matches!(self, Self::Start { .. } | Self::Move { .. });
+        let active_on = node.iter().filter(|_| is_there).cloned().collect();
+        Part { resource: resource.clone(), active_on, assigned_to: node.filter(|_| next_role != Role::Stopped), role, next_role }
+    }
+
     /// Whether a service or its primary is lost.
     pub(super) fn is_loss(&self) -> bool {
         matches!(self, Self::Stop { .. } | Self::Demote { .. })
@@ -79,6 +95,9 @@ pub(super) fn side_effects(without: &Course, with: &Course, subjects: &BTreeSet<
             }
             () if !come.is_empty() && !gone.is_empty() => SideEffect::Move { resource, nodes: come },
             () if !promoted.is_empty() => SideEffect::Promote { resource, nodes: promoted },
+            () if new.len() > old.len() && !come.is_empty() => {
+                SideEffect::Start { resource, nodes: only(&new, &old, Role::Started) }
+            }
             () if !come.is_empty() => SideEffect::Start { resource, nodes: come },
             () if !stopped.is_empty() => SideEffect::Restart { resource, nodes: stopped },
             () => return None,

@@ -2,34 +2,36 @@
 //!
 //! `ties.rs` says which resources may matter. `repairs.rs`, `corrections.rs`, `settings.rs` and `additions.rs` propose candidates from
 //! the engine's tables. Each is tried on a copy of the cluster, which then runs until it is stable. `harm.rs` keeps dangerous ones from
-//! being offered.
+//! being offered. A diagnosis asks for an obvious wish (`wish.rs`), and tries only what its causes point to (`blame.rs`).
 
 mod additions;
+mod blame;
 mod candidate;
+#[cfg(feature = "check")]
 mod corrections;
 mod dependencies;
 mod effects;
 mod harm;
+#[cfg(feature = "check")]
+mod question;
 mod repairs;
 mod settings;
 mod ties;
 mod trials;
+mod wish;
 
 pub use super::audit::course::{Act, Course, Events, Hold, Places, Step};
 pub use effects::SideEffect;
 pub use harm::Danger;
+pub(crate) use wish::{Wish, remedies};
 
 use super::audit::course::Start;
-use super::explain::{Chain, Condition, Hint, Measure, Spot, Subject, Wait, chains, hints_about, unfenceable};
+use super::explain::{Condition, Measure, Part, Spot};
 use super::simulate::SimulateError;
 use crate::cib::Cib;
 use crate::model::Settings;
-use crate::schedule::Snapshot;
-use ties::Ties;
-use trials::Trials;
-
-/// For how many subjects of unmet expectations the causes are looked for.
-const EXPLAINED: usize = 3;
+#[cfg(feature = "check")]
+pub(crate) use question::{Outcome, search};
 
 /// What somebody expects of a cluster.
 pub trait Expectations {
@@ -37,6 +39,10 @@ pub trait Expectations {
     fn aims(&self) -> Vec<Aim>;
     /// Those that don't hold.
     fn misses(&self, future: &Future<'_>) -> Vec<Miss>;
+    /// What becomes of their resources, if they leave that open.
+    fn effects(&self, _: &Future<'_>) -> Vec<Part> {
+        Vec::new()
+    }
 }
 
 /// What an expectation asks for.
@@ -102,24 +108,11 @@ pub(crate) struct Solution {
     /// One for each step of the measure.
     pub spots: Vec<Spot>,
     pub condition: Option<Condition>,
+    /// What it does to the resources of the expectations, if these leave that open.
+    pub effects: Vec<Part>,
     /// What it does to other resources than those of the expectations.
     pub also: Vec<SideEffect>,
     pub danger: Option<Danger>,
-}
-
-/// The result of a search.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Outcome {
-    pub misses: Vec<Miss>,
-    /// The cluster has no quorum in the end.
-    pub lacks_quorum: bool,
-    /// The facts that lead to what the cluster does instead.
-    pub obstacles: Vec<Chain>,
-    pub waits: Vec<Wait>,
-    pub hints: Vec<Hint>,
-    /// The best first. They are dangerous only if no harmless one was found.
-    pub solutions: Vec<Solution>,
-    pub effort: Effort,
 }
 
 /// How much of a search was done.
@@ -133,48 +126,4 @@ pub struct Effort {
     pub singles_left_out: usize,
     /// The same for changes of two steps.
     pub pairs_left_out: usize,
-}
-
-/// Judges the expectations, and searches if some don't hold. `progress` gets the number of trials so far, and of those that are planned.
-pub(crate) fn search(
-    cib: &Cib,
-    settings: &Settings,
-    events: &Events,
-    expectations: &dyn Expectations,
-    progress: &mut dyn FnMut(usize, usize),
-) -> Result<Outcome, SimulateError> {
-    let settings = &Settings { keep_causes: false, keep_scores: false, ..settings.clone() };
-    let (future, end) = Future::of(cib.clone(), settings, events)?;
-    let misses = expectations.misses(&future);
-    let lacks_quorum = !future.course.has_quorum;
-    if misses.is_empty() {
-        return Ok(Outcome { lacks_quorum, ..Outcome::default() });
-    }
-    let start = &future.start.cib;
-    let cluster = Snapshot::read(start, settings).run.cluster;
-    let ties = Ties::of(start, &cluster, &future.course, expectations.aims(), &misses);
-    let candidates = [repairs::all(&ties, events), corrections::all(&ties), settings::all(&ties), additions::all(&ties)].concat();
-    let mut subjects: Vec<&str> = misses.iter().filter_map(|miss| miss.subject.as_deref()).take(EXPLAINED).collect();
-    subjects.dedup();
-    // What happens only in a later transition has its causes in the state at the end.
-    let found = [start, &end].into_iter().map(|cib| obstacles(cib, settings, &ties, &subjects));
-    let obstacles = found.into_iter().find(|chains| !chains.is_empty()).unwrap_or_default();
-    let blamed = obstacles.iter().flat_map(Chain::constraints).collect();
-    let (solutions, effort) = Trials { cib, settings, events, expectations, ties: &ties, blamed }.solve(candidates, progress);
-    let hints = subjects.first().map(|subject| hints_about(start, settings, subject)).unwrap_or_default();
-    let waits = unfenceable(&end, settings, &future.course.unfenced);
-    Ok(Outcome { misses, lacks_quorum, obstacles, waits, hints, solutions, effort })
-}
-
-fn obstacles(cib: &Cib, settings: &Settings, ties: &Ties<'_>, subjects: &[&str]) -> Vec<Chain> {
-    let subjects =
-        subjects.iter().map(|&name| if ties.resource(name).is_some() { Subject::Resource(name) } else { Subject::Node(name) });
-    let mut all: Vec<Chain> = Vec::new();
-    // A resource that is no longer configured has no causes.
-    for chain in chains(cib, settings, &subjects.collect::<Vec<_>>()).into_iter().flatten().flatten() {
-        if chain.is_obstacle() && all.iter().all(|known| known.fact != chain.fact) {
-            all.push(chain);
-        }
-    }
-    all
 }

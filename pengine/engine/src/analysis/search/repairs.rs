@@ -1,15 +1,19 @@
 //! Candidates that change the state of a cluster: failures, nodes, their attributes, and tickets.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::candidate::{Candidate, Kind, pairs, set_value};
 use super::ties::{Ties, failures};
 use super::{Aim, Events};
+use crate::analysis::audit::service_of;
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
-use crate::analysis::wanted::condition_of_cleanup;
-use crate::cib::edit::MoveKind;
-use crate::cib::{ElementRef, parse_integer};
+use crate::analysis::wanted::{ban_before_failure, condition_of_cleanup};
+use crate::cib::edit::{MoveKind, is_resource};
+use crate::cib::{ElementRef, is_true, parse_integer};
 use crate::model::Node;
+use crate::read::constraints;
+use crate::schedule::Snapshot;
 
 /// None of them takes back an event, because the question is what follows from it.
 pub(super) fn all(ties: &Ties<'_>, events: &Events) -> Vec<Candidate> {
@@ -33,28 +37,40 @@ pub(super) fn all(ties: &Ties<'_>, events: &Events) -> Vec<Candidate> {
     let moves = ties.constraints.iter().filter_map(|constraint| constraint.id()).filter(|id| MoveKind::of_id(id).is_some());
     found.extend(moves.map(|id| Candidate::of_change(Kind::Repair, id.to_owned(), Change::Remove { constraint: id.to_owned() })));
     found.extend(tested_attributes(ties));
+    found.extend(ties.resources.iter().flat_map(|&resource| switches(ties, resource)));
     found
 }
 
 /// A cleanup on each node, and on all of them.
 fn cleanups(ties: &Ties<'_>, events: &Events) -> Vec<Candidate> {
     let mut by_primitive: BTreeMap<&str, Vec<Measure>> = BTreeMap::new();
+    let constrained = LazyCell::new(|| {
+        let mut run = Snapshot::read(ties.cib, ties.settings).run;
+        constraints::read(&mut run);
+        run.cluster
+    });
     for (resource, node) in failures(ties.cib) {
         let is_injected = |text: &String| text.starts_with(&format!("{resource}_")) && text.contains(&format!("@{node}="));
         let is_online = ties.cluster.node_named(node).is_some_and(|node| ties.cluster[node].online);
-        let is_tied = ties.resources.iter().any(|at| at.id() == Some(resource));
+        // The containers of a bundle have no elements.
+        let configured = ties.cluster.find(resource).map_or(resource, |leaf| service_of(ties.cluster, leaf));
+        let is_tied = ties.resources.iter().any(|at| at.id() == Some(configured));
         if is_online && is_tied && !events.injections.operations.iter().any(is_injected) {
             let change = Change::Cleanup { resource: resource.to_owned(), node: node.to_owned() };
-            by_primitive.entry(resource).or_default().push(Measure::Change { change });
+            // After a cleanup alone, the next probe would fail again.
+            by_primitive.entry(resource).or_default().push(match ban_before_failure(ties.cib, &constrained, resource, node) {
+                Some(constraint) => Measure::StopChecks { constraint, cleanup: change },
+                None => Measure::Change { change },
+            });
         }
     }
     let of_primitive = |(resource, measures): (&str, Vec<Measure>)| {
         let all = (measures.len() > 1).then(|| Measure::Several { measures: measures.clone() });
         let (topic, condition) = (format!("failures {resource}"), condition_of_cleanup(ties.cluster, resource));
-        measures
-            .into_iter()
-            .chain(all)
-            .map(move |measure| Candidate::new(Kind::Repair, topic.clone(), measure).only_if(condition))
+        measures.into_iter().chain(all).map(move |measure| {
+            let needs_repair = !matches!(measure, Measure::StopChecks { .. });
+            Candidate::new(Kind::Repair, topic.clone(), measure).only_if(needs_repair.then_some(condition))
+        })
     };
     by_primitive.into_iter().flat_map(of_primitive).collect()
 }
@@ -68,12 +84,18 @@ fn of_node(ties: &Ties<'_>, node: &Node) -> Vec<Candidate> {
     };
     let is_unwell =
         node.attributes.iter().any(|(name, value)| name.starts_with("#health") && !matches!(value.as_str(), "green" | "0"));
+    let is_away = ties.cluster.node_named(&node.name).is_some_and(|id| {
+        !ties.cluster.is_bundle_node(id) && (!node.online || ties.cluster.unconnected_remotes().any(|remote| remote == id))
+    });
     let entry = ties.nodes().find(|at| at.attr("uname") == Some(&node.name));
     let wants_standby = entry.filter(|_| ties.aims.contains(&Aim::Standby(name())));
     let mut found = Vec::from_iter(
         [
             (node.standby && !node.standby_on_fail).then(|| change("standby", Change::LeaveStandby { node: name() })),
-            node.maintenance.then(|| change("maintenance", Change::LeaveMaintenance { node: name() })),
+            node.maintenance.then(|| {
+                change("maintenance", Change::LeaveMaintenance { node: name() })
+                    .only_if(is_away.then_some(Condition::DaemonIsBack))
+            }),
             is_unwell.then(|| change("health", Change::Recover { node: name() }).only_if(Condition::Mended)),
             // An unclean node has to be fenced first, and only the cluster can connect a remote node.
             (!node.online && !node.unclean && !node.is_remote_kind()).then(|| change("online", Change::Online { node: name() })),
@@ -84,10 +106,53 @@ fn of_node(ties: &Ties<'_>, node: &Node) -> Vec<Candidate> {
         .flatten(),
     );
     let primitives = ties.near.iter().filter(|at| at.name() == "primitive").filter_map(|at| at.id());
-    for attribute in primitives.filter(|id| node.online && ties.is_promotable(id)).map(|id| format!("master-{id}")) {
+    for attribute in primitives.filter(|id| node.online && may_be_given_score(ties, id)).map(|id| format!("master-{id}")) {
         if node.attribute(&attribute).and_then(parse_integer).is_none_or(|score| score < 0) {
             found.push(transient(&attribute, Some("1000")).only_if(Condition::GoodData));
         }
+    }
+    found
+}
+
+/// Whether people may set the promotion score of a primitive in place of its agent.
+fn may_be_given_score(ties: &Ties<'_>, primitive: &str) -> bool {
+    // A second primary destroys data, and an instance that can't be stopped or reached may still be one.
+    let mut instances =
+        ties.cluster.resources.iter().map(|(_, instance)| instance).filter(|instance| instance.xml_id == primitive);
+    let is_unknown =
+        instances.any(|instance| instance.blocked || instance.active_on.iter().any(|&node| ties.cluster[node].unclean));
+    // An agent that insists on repairs knows where the data is current, and has a way to bring that instance back.
+    ties.is_promotable(primitive) && !is_unknown && condition_of_cleanup(ties.cluster, primitive) != Condition::DataRepaired
+}
+
+/// Starts or manages a resource again. Its parts, and what it is in, may have the same setting.
+fn switches(ties: &Ties<'_>, resource: ElementRef<'_>) -> Vec<Candidate> {
+    let Some(id) = resource.id().filter(|_| is_resource(resource.name())) else { return Vec::new() };
+    let mut found = Vec::new();
+    for name in ["target-role", "is-managed", "maintenance"] {
+        let is_off = |value: &str| match name {
+            "target-role" => !value.eq_ignore_ascii_case("started"),
+            _ => is_true(value) == (name == "maintenance"),
+        };
+        let has_it = |part: &ElementRef<'_>| {
+            let sources = [Some(*part), part.attr("template").and_then(|template| ties.resource(template))];
+            let mut settings = sources.into_iter().flatten().flat_map(|source| pairs(source, "meta_attributes"));
+            is_resource(part.name()) && settings.any(|(own, value)| own == name && is_off(value))
+        };
+        let turn_on = |part: &str| match (name, part.to_owned()) {
+            ("target-role", resource) => Measure::Change { change: Change::Start { resource } },
+            ("is-managed", resource) => Measure::Change { change: Change::Manage { resource } },
+            (_, resource) => Measure::SetMeta { resource, name: name.to_owned(), value: "false".to_owned() },
+        };
+        if !has_it(&resource) {
+            continue;
+        }
+        // A managed member can't start in a group that is not managed.
+        let around = resource.ancestry().filter(|_| name != "target-role");
+        let others = resource.descendants().chain(around).filter(has_it).filter_map(ElementRef::id).filter(|other| *other != id);
+        let measures: Vec<Measure> = [id].into_iter().chain(others).map(turn_on).collect();
+        let measure = if measures.len() > 1 { Measure::Several { measures } } else { turn_on(id) };
+        found.push(Candidate::new(Kind::Repair, format!("{id}.{name}"), measure));
     }
     found
 }

@@ -2,18 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::candidate::{Candidate, Kind, pairs, pairs_in, set_meta, set_value};
-use super::corrections::operations;
+use super::candidate::{Candidate, Kind, operations, pairs, pairs_in, set_meta, set_value};
 use super::ties::{Ties, below, failures, ids_in, is_device};
 use super::{Act, Aim};
 use crate::agent::{Need, SecretNames, has_need};
 use crate::analysis::careful::names_in;
-use crate::analysis::check::is_meta_attribute;
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
 use crate::cib::{
     Accepts, CLONE_ATTRIBUTES, ELEMENT_ATTRIBUTES, ElementRef, KnownOption, META_ATTRIBUTES, RARE_ATTRIBUTES, SCHEDULER_OPTIONS,
     parse_bool, parse_integer,
 };
+use crate::model::{Cluster, ResourceId, amount};
 
 /// With more nodes, a location constraint is tried only with those of the expectations.
 const FEW_NODES: usize = 8;
@@ -77,15 +76,7 @@ fn meta_attributes(element: &str) -> impl Iterator<Item = &'static KnownOption> 
 fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<Candidate> {
     let id = resource.id().unwrap_or_default();
     let mut found = Vec::new();
-    for (name, _) in pairs(resource, "meta_attributes").filter(|(name, _)| is_meta_attribute(name)) {
-        let resource_id = || id.to_owned();
-        // These have commands of their own.
-        let usual = match name {
-            "target-role" => Some(Change::Start { resource: resource_id() }),
-            "is-managed" => Some(Change::Manage { resource: resource_id() }),
-            _ => None,
-        };
-        found.extend(usual.map(|change| Candidate::of_change(Kind::Repair, format!("{id}.{name}"), change)));
+    for (name, _) in pairs(resource, "meta_attributes") {
         found.push(Candidate::new(Kind::Revision, format!("{id}.{name}"), set_value(resource, ValueList::Meta, name, None)));
     }
     for option in meta_attributes(resource.name()) {
@@ -162,7 +153,8 @@ fn of_options(ties: &Ties<'_>) -> Vec<Candidate> {
         for value in if is_watchdog { vec!["30s".to_owned()] } else { values(option, present) } {
             let overloads = (name == "placement-strategy" && value == "default").then_some(Condition::MayOverload);
             let candidate = Candidate::new(kind, format!("option {name}"), Measure::SetOption { name: name.to_owned(), value });
-            found.push(candidate.only_if(is_watchdog.then_some(Condition::WatchdogIsFaster).or(overloads)));
+            let unlocks = name.starts_with("shutdown-lock").then_some(Condition::NodeStaysAway);
+            found.push(candidate.only_if(is_watchdog.then_some(Condition::WatchdogIsFaster).or(overloads).or(unlocks)));
         }
     }
     found
@@ -279,18 +271,29 @@ fn of_parameters(ties: &Ties<'_>) -> Vec<Candidate> {
 fn of_capacities(ties: &Ties<'_>) -> Vec<Candidate> {
     let mut found = Vec::new();
     for (name, need) in ties.near.iter().flat_map(|resource| pairs(*resource, "utilization")).collect::<BTreeSet<_>>() {
+        found.push(Candidate::new(Kind::Revision, format!("priorities by {name}"), largest_first(ties.cluster, name)));
         for node in ties.nodes() {
             let has =
                 pairs(node, "utilization").find(|(own, _)| *own == name).and_then(|(_, has)| parse_integer(has)).unwrap_or(0);
             let need = parse_integer(need).unwrap_or(0);
             let others = ties.nodes().flat_map(|other| pairs(other, "utilization")).filter(|(own, _)| *own == name);
             let most = others.filter_map(|(_, amount)| parse_integer(amount)).max().filter(|&most| most > has);
-            for amount in most.into_iter().chain([has.saturating_add(need), has.saturating_mul(2).saturating_add(need)]) {
-                let measure = set_value(node, ValueList::Utilization, name, Some(&amount.to_string()));
+            for larger in most.into_iter().chain([has.saturating_add(need), has.saturating_mul(2).saturating_add(need)]) {
+                let measure = set_value(node, ValueList::Utilization, name, Some(&larger.to_string()));
                 let topic = format!("{name} {}", node.attr("uname").unwrap_or_default());
                 found.push(Candidate::new(Kind::Revision, topic, measure).only_if(Condition::NodeHasRoom));
             }
         }
     }
     found
+}
+
+/// Priorities that let the resources that need most of something get their places first.
+fn largest_first(cluster: &Cluster, attribute: &str) -> Measure {
+    let need = |resource: ResourceId| cluster[resource].utilization.get(attribute).map_or(0, amount);
+    let mut users: Vec<ResourceId> = cluster.top.iter().copied().filter(|&resource| need(resource) > 0).collect();
+    users.sort_by_key(|&user| need(user));
+    let base = users.iter().map(|&user| cluster[user].priority).min().unwrap_or(0);
+    let priorities = (base..).zip(users).map(|(priority, user)| (cluster[user].xml_id.clone(), priority));
+    Measure::SetPriorities { priorities: priorities.collect() }
 }

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Act, Aim, Course, Miss};
 use crate::analysis::careful::{Connections, names_in};
-use crate::cib::edit::is_resource;
 use crate::analysis::record::Entry;
+use crate::cib::edit::is_resource;
 use crate::cib::{Cib, ElementRef};
-use crate::model::Cluster;
+use crate::model::{Cluster, SchedulerState, Settings};
 use crate::read::history::matching::base_name;
 
 /// A cluster with fewer resources is always tried as a whole.
@@ -16,6 +16,7 @@ const FEW: usize = 30;
 /// The cluster that doesn't do what is expected, and what is tied to the subjects of the expectations.
 pub(super) struct Ties<'c> {
     pub cib: &'c Cib,
+    pub settings: &'c Settings,
     pub cluster: &'c Cluster,
     pub course: &'c Course,
     pub aims: Vec<Aim>,
@@ -33,7 +34,8 @@ pub(super) struct Ties<'c> {
 }
 
 impl<'c> Ties<'c> {
-    pub fn of(cib: &'c Cib, cluster: &'c Cluster, course: &'c Course, aims: Vec<Aim>, misses: &[Miss]) -> Self {
+    pub fn of(read: &'c SchedulerState<'c>, course: &'c Course, aims: Vec<Aim>, misses: &[Miss]) -> Self {
+        let (cib, settings, cluster) = (read.cib, read.settings, &read.cluster);
         let all: Vec<ElementRef<'c>> =
             below(cib, "resources").filter(|at| is_resource(at.name()) || at.name() == "template").collect();
         let by_id: BTreeMap<&str, ElementRef<'c>> = all.iter().filter_map(|&at| Some((at.id()?, at))).collect();
@@ -76,7 +78,7 @@ impl<'c> Ties<'c> {
         let mut resources: Vec<ElementRef<'c>> = all.into_iter().filter(|at| is_whole || distance(at) < 3).collect();
         resources.sort_by_key(distance);
         let near = resources.iter().copied().filter(|at| distance(at) < 2 && at.name() != "template").collect();
-        Self { cib, cluster, course, aims, subjects, near, resources, constraints, by_id, is_whole }
+        Self { cib, settings, cluster, course, aims, subjects, near, resources, constraints, by_id, is_whole }
     }
 
     pub fn resource(&self, id: &str) -> Option<ElementRef<'c>> {

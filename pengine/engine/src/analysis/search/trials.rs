@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use super::blame::is_blamed;
 use super::candidate::{Candidate, Kind};
 use super::dependencies::loosens;
 use super::effects::{SideEffect, loses_subject, side_effects};
 use super::harm::danger;
 use super::ties::Ties;
 use super::{Course, Effort, Events, Expectations, Future, Solution};
-use crate::analysis::explain::{Condition, Measure, Spot};
+use crate::analysis::explain::{Chain, Condition, Measure, Spot};
 use crate::cib::Cib;
 use crate::model::Settings;
 
@@ -22,6 +23,8 @@ const ENOUGH: usize = 3;
 const SINGLES_BUDGET: usize = 4_000_000;
 /// The same for pairs.
 const PAIRS_BUDGET: usize = 300_000;
+/// How many single changes, and how many pairs, a diagnosis tries at most.
+const BLAMED: usize = 16;
 const TRIAL_COST: usize = 100;
 
 pub(super) struct Trials<'t> {
@@ -31,8 +34,18 @@ pub(super) struct Trials<'t> {
     pub events: &'t Events,
     pub expectations: &'t dyn Expectations,
     pub ties: &'t Ties<'t>,
-    /// The ids of the constraints that stand in the way.
-    pub blamed: BTreeSet<&'t str>,
+    /// What stands in the way.
+    pub causes: &'t [Chain],
+    pub breadth: Breadth,
+}
+
+/// Which candidates are tried.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Breadth {
+    #[cfg(feature = "check")]
+    All,
+    /// Those that end one of the causes. In a pair, the other one may be any repair, because one cause often hides another.
+    Blamed,
 }
 
 /// A CIB that changes are tried on, with its course without any.
@@ -78,6 +91,14 @@ impl Hit {
     }
 }
 
+impl Solution {
+    /// Whether it has all steps of another one, and further ones that gain nothing.
+    fn only_extends(&self, other: &Self) -> bool {
+        let (own, theirs) = (self.measure.steps(), other.measure.steps());
+        own.len() > theirs.len() && theirs.iter().all(|step| own.contains(step)) && self.effects == other.effects
+    }
+}
+
 impl Trials<'_> {
     pub fn solve(&self, mut candidates: Vec<Candidate>, progress: &mut dyn FnMut(usize, usize)) -> (Vec<Solution>, Effort) {
         candidates.sort_by_key(|candidate| candidate.kind);
@@ -87,6 +108,8 @@ impl Trials<'_> {
         hits.sort_by_key(Hit::rank);
         let mut families = BTreeSet::new();
         hits.retain(|hit| families.insert(hit.candidate.family().to_owned()));
+        let all: Vec<Solution> = hits.iter().filter(|hit| hit.is_harmless()).map(|hit| hit.solution.clone()).collect();
+        hits.retain(|hit| !all.iter().any(|other| hit.solution.only_extends(other)));
         // Nobody stops other services by an option of the whole cluster, if anything else helps.
         if hits.first().is_some_and(|best| !best.is_sweeping()) {
             hits.retain(|hit| !hit.is_sweeping());
@@ -125,11 +148,15 @@ impl Trials<'_> {
         progress: &mut dyn FnMut(usize, usize),
     ) -> Vec<Hit> {
         let cost = bench.cib.root().descendants().count() + TRIAL_COST;
-        let (singles, left_out) = candidates.split_at(candidates.len().min(SINGLES_BUDGET / cost));
+        let is_narrow = self.breadth == Breadth::Blamed;
+        let most = |budget: usize| if is_narrow { BLAMED.min(budget / cost) } else { budget / cost };
+        let (singles, others): (Vec<&Candidate>, Vec<&Candidate>) =
+            candidates.iter().partition(|candidate| !is_narrow || is_blamed(self.ties, &candidate.measure, self.causes));
+        let (singles, left_out) = singles.split_at(singles.len().min(most(SINGLES_BUDGET)));
         let (mut hits, mut effective) = (Vec::new(), Vec::new());
         let planned = effort.tried + singles.len();
         for of_kind in singles.chunk_by(|one, next| one.kind == next.kind) {
-            for candidate in of_kind {
+            for &candidate in of_kind {
                 effective.extend(self.consider(bench, candidate, &mut hits, effort).then_some(candidate));
                 progress(effort.tried, planned);
             }
@@ -139,9 +166,9 @@ impl Trials<'_> {
             }
         }
         effort.singles_left_out = left_out.len();
-        if !hits.iter().any(Hit::is_harmless) {
-            let pairs = pairs(singles, &effective);
-            let count = pairs.len().min(PAIRS_BUDGET / cost);
+        if !hits.iter().any(|hit| hit.is_harmless() || is_narrow) {
+            let pairs = if is_narrow { pairs_with_repairs(singles, &others) } else { pairs(singles, &effective) };
+            let count = pairs.len().min(most(PAIRS_BUDGET));
             let planned = effort.tried + count;
             for (first, second) in pairs.iter().take(count) {
                 self.consider(bench, &first.and(second), &mut hits, effort);
@@ -189,6 +216,7 @@ impl Trials<'_> {
             measure: measure.clone(),
             spots: measure.steps().iter().map(|step| Spot::of(step, bench.cib)).collect(),
             condition: candidate.condition.or(loosens.then_some(Condition::Independent)),
+            effects: self.expectations.effects(&future),
             also: side_effects(bench.course, course, &self.ties.subjects),
             danger: danger(self.ties, measure, course),
         };
@@ -196,16 +224,17 @@ impl Trials<'_> {
             candidate: candidate.clone(),
             solution,
             steps: course.steps.len(),
-            is_blamed: self.blamed.contains(&*candidate.topic),
+            is_blamed: self.causes.iter().flat_map(Chain::constraints).any(|id| id == candidate.topic),
         })
     }
 }
 
 /// The pairs that are worth trying, the most promising first: room for a new constraint, two obstacles that hide each other, and
 /// anything after a change that has some effect.
-fn pairs<'c>(singles: &'c [Candidate], effective: &[&'c Candidate]) -> Vec<(&'c Candidate, &'c Candidate)> {
-    let those =
-        |is_meant: &dyn Fn(&Candidate) -> bool| singles.iter().filter(|&candidate| is_meant(candidate)).collect::<Vec<_>>();
+fn pairs<'c>(singles: &[&'c Candidate], effective: &[&'c Candidate]) -> Vec<(&'c Candidate, &'c Candidate)> {
+    let those = |is_meant: &dyn Fn(&Candidate) -> bool| {
+        singles.iter().copied().filter(|&candidate| is_meant(candidate)).collect::<Vec<_>>()
+    };
     let (undoing, all) = (those(&Candidate::is_undoing), those(&|_| true));
     let (old, new) =
         (those(&|at| at.kind <= Kind::Revision && at.kind != Kind::Tie), those(&|at| matches!(at.kind, Kind::Tie | Kind::Pin)));
@@ -219,4 +248,12 @@ fn pairs<'c>(singles: &'c [Candidate], effective: &[&'c Candidate]) -> Vec<(&'c 
         first.topic != second.topic && seen.insert((one.min(other), one.max(other)))
     };
     products.filter(is_new).collect()
+}
+
+/// Each blamed candidate with each later one, and then with each other repair.
+fn pairs_with_repairs<'c>(blamed: &[&'c Candidate], others: &[&'c Candidate]) -> Vec<(&'c Candidate, &'c Candidate)> {
+    let among = blamed.iter().enumerate().flat_map(|(at, &first)| blamed.iter().skip(at + 1).map(move |&second| (first, second)));
+    let repairs = others.iter().filter(|other| other.kind == Kind::Repair && other.condition != Some(Condition::GoodData));
+    let with_repairs = repairs.flat_map(|&second| blamed.iter().map(move |&first| (first, second)));
+    among.chain(with_repairs).filter(|(first, second)| first.topic != second.topic).collect()
 }

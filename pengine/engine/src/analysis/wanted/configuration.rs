@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::agent::{Need, has_need};
 use crate::analysis::blocked::ticket_uses;
 use crate::analysis::explain::Condition;
-use crate::cib::{Cib, ElementRef};
+use crate::analysis::record::Entry;
+use crate::cib::{Cib, ElementRef, is_instance};
 use crate::model::{Cluster, Kind, LossPolicy, ResourceId, Role, Settings, TicketUse, parameters};
 use crate::read::constraints;
 use crate::read::resources::properties::requested_role;
@@ -139,4 +140,22 @@ fn is_repaired_by_hand(cluster: &Cluster, instance: ResourceId) -> bool {
 pub(crate) fn condition_of_cleanup(cluster: &Cluster, primitive: &str) -> Condition {
     let mut instances = cluster.resources.iter().filter(|(_, instance)| instance.xml_id == primitive);
     if instances.any(|(id, _)| is_repaired_by_hand(cluster, id)) { Condition::DataRepaired } else { Condition::Mended }
+}
+
+/// The constraint that forbids a node, if the primitive has failed there only because the cluster looked for it. After any other
+/// failure it may still run there.
+pub(crate) fn ban_before_failure(cib: &Cib, cluster: &Cluster, primitive: &str, node: &str) -> Option<String> {
+    let (leaf, _) = cluster.resources.iter().find(|(_, instance)| instance.xml_id == primitive)?;
+    let id = cluster.node_named(node)?;
+    let mut locations = cluster.ancestry(leaf).flat_map(|part| &cluster[part].locations).map(|&location| &cluster[location]);
+    let ban = locations.find(|location| {
+        location.role.is_none() && location.nodes.iter().any(|&(banned, score)| banned == id && score.is_minus_infinite())
+    })?;
+    let state = cib.section("status")?.children().find(|state| state.attr("uname") == Some(node))?;
+    let is_own =
+        |entry: &Entry<'_>| entry.element().parent().and_then(ElementRef::id).is_some_and(|id| is_instance(id, primitive));
+    let last = Entry::all_below(state).filter(is_own).filter(Entry::has_failed).max_by_key(Entry::call)?;
+    let has_it = |constraint: &ElementRef<'_>| constraint.descendants().any(|part| part.id() == Some(&ban.id));
+    let constraint = cib.section("constraints")?.children().find(has_it)?.id()?;
+    (last.operation() == "monitor" || last.is_not_installed()).then(|| constraint.to_owned())
 }

@@ -9,8 +9,8 @@ mod restraint;
 mod search;
 mod shortfall;
 
-pub(crate) use configuration::condition_of_cleanup;
 pub use configuration::{ConfigurationView, PrimitiveView, TicketNeed};
+pub(crate) use configuration::{ban_before_failure, condition_of_cleanup};
 pub use progress::Circumstances;
 pub use restraint::Restraint;
 pub use search::{Assessment, Duplicate};

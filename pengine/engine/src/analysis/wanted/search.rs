@@ -11,13 +11,11 @@ use super::{Circumstances, Hindrance, Restraint, Shortfall, Wanted};
 use crate::analysis::careful::Policy;
 use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::left_alone::LeftAlone;
-use crate::cib::{Cib, NoQuorumPolicy};
 use crate::analysis::record::Entry;
-use crate::read::history::entry::exit;
-use crate::model::{
-    BanReason, Hold, NodeId, Precautions, Requires, ResourceId, Role, SchedulerState, Settings, Task,
-};
+use crate::cib::{Cib, NoQuorumPolicy};
+use crate::model::{BanReason, Hold, NodeId, Precautions, Requires, ResourceId, Role, SchedulerState, Settings, Task};
 use crate::place::promotion_score::agent_score;
+use crate::read::history::entry::exit;
 use crate::schedule::{Schedule, schedule};
 
 /// How a cluster differs from what its configuration asks for.
@@ -251,8 +249,7 @@ impl<'s, 'c> Search<'s, 'c> {
         let run = self.run;
         let online = |id: ResourceId| run[id].active_on.iter().copied().filter(|&node| run[node].online);
         let failures = run.history.failed.iter();
-        let found_promoted =
-            failures.filter(|failed| Entry::read(run.cib.element(failed.entry)).exit_status() == exit::PROMOTED);
+        let found_promoted = failures.filter(|failed| Entry::read(run.cib.element(failed.entry)).exit_status() == exit::PROMOTED);
         let found_promoted: Vec<ResourceId> = found_promoted.map(|failed| failed.resource).collect();
         let mut found = Vec::new();
         for (&name, instances) in &self.instances {

@@ -119,6 +119,18 @@ fn command(tool: Tool, measure: &Measure, spot: &Spot, then: &str) -> Option<Str
             ],
             &[name, value],
         ),
+        Measure::SetMeta { resource, name, value }
+            if tool == Tool::Pengine && (&**name, &**value) == ("maintenance", "false") =>
+        {
+            choose(["pengine resource maintenance {0} off"; 3], &[resource])
+        }
+        Measure::CleanupEverywhere { resource } => {
+            choose(["pengine resource cleanup {0}", "pcs resource cleanup {0}", "crm resource cleanup {0}"], &[resource])
+        }
+        Measure::ClearMoves { resource } => {
+            choose(["pengine resource clear {0}", "pcs resource clear {0}", "crm resource clear {0}"], &[resource])
+        }
+        Measure::ConfirmOff { node } => Some(confirm_off(tool, node)),
         Measure::SetMeta { resource, name, value } => choose(
             ["pengine resource meta {0} {1} {2}", "pcs resource meta {0} {1}={2}", "crm resource meta {0} set {1} {2}"],
             &[resource, name, value],
@@ -190,12 +202,11 @@ fn value_command(
     then: &str,
 ) -> Option<String> {
     let line = |pattern: &str, arguments: &[&str]| choose(tool, [pattern; 3], arguments);
-    let Spot::Element { name: element, pairs } = spot else { return None };
     if tool == Tool::Pengine {
         let list = match list {
             ValueList::Own => "",
             ValueList::Meta => "meta.",
-            ValueList::Parameters if element == "node" => "attributes.",
+            ValueList::Parameters if matches!(spot, Spot::Element { name, .. } if name == "node") => "attributes.",
             ValueList::Parameters => "params.",
             ValueList::Utilization => "utilization.",
         };
@@ -207,6 +218,7 @@ fn value_command(
             None => line("pengine configure unset {0}", &[&path]),
         });
     }
+    let Spot::Element { name: element, pairs } = spot else { return None };
     let of_pair = |id: &String| match value {
         Some(value) => line("cibadmin --modify --xml-text {0}", &[&format!(r#"<nvpair id="{id}" value="{}"/>"#, Escaped(value))]),
         None => line("cibadmin --delete --xml-text {0}", &[&format!(r#"<nvpair id="{id}"/>"#)]),

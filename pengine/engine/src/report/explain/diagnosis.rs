@@ -1,7 +1,8 @@
 //! Shows the short answer: the main cause in one sentence, and what helps.
 
 use crate::analysis::explain::{
-    ActionNote, Answer, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, NodeVerdict, Obstacle, PromotionNote, Wait,
+    ActionNote, Answer, Caveats, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, NodeVerdict, Obstacle, PromotionNote,
+    Wait,
 };
 use crate::cib::Score;
 use crate::model::{PrintedKey, Role};
@@ -16,7 +17,7 @@ use super::chain::{chain_passages, wait_passage};
 use super::difference::action_text;
 use super::facts::{failure_clause, obstacle_text, promotion_text};
 use super::remedy::{general_advice, remedy_item};
-use super::resource::{Caveats, Detail, part_text};
+use super::resource::{Detail, part_text};
 use super::text_of;
 use super::words::names_text;
 
@@ -79,13 +80,13 @@ impl Diagnosis {
         passages.extend(self.answer.iter().filter(|answer| !is_said(answer)).flat_map(|answer| answer.passages(is_explained)));
         let mut passages: Vec<_> = passages.into_iter().map(|passage| (Topic::Events, passage)).collect();
         // Each remedy would end the maintenance, which is not safe before the remote nodes can be reached.
-        let remedies = if self.troubles.unconnected.is_empty() { self.remedies() } else { Vec::new() };
+        let remedies = if self.troubles.unconnected.is_empty() { self.what_helps() } else { Vec::new() };
         let has_remedy = !remedies.is_empty()
             && !self
                 .chains
                 .iter()
                 .all(|chain| matches!(chain.fact, Fact::Failure { is_over: true, .. } | Fact::Unmonitored { .. }))
-            || self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
+            || !self.remedies.is_empty();
         let has_trouble = !self.explanation.runs() || self.explanation.failed || !self.waits.is_empty();
         let assumed = [
             unawaited_fencing_passage(&self.waits, &self.troubles.unfenced),
@@ -138,15 +139,15 @@ impl Diagnosis {
     }
 
     /// The remedies that were tried, and advice.
-    fn remedies(&self) -> Vec<Item> {
+    fn what_helps(&self) -> Vec<Item> {
         let is_remedied = |resource: &String| {
             let has_it =
                 |answer: &Answer| matches!(&answer.cause, MainCause::NotManaged { resource: own, .. } if own == resource);
-            self.answer.as_ref().is_some_and(|answer| has_it(answer) && !answer.remedies.is_empty())
+            self.answer.as_ref().is_some_and(has_it) && !self.remedies.is_empty()
         };
         let mut waits = self.waits.clone();
         waits.retain(|wait| !matches!(wait, Wait::InTheWay { by, .. } if is_remedied(by)));
-        let has_remedies = self.answer.as_ref().is_some_and(|answer| !answer.remedies.is_empty());
+        let has_remedies = !self.remedies.is_empty();
         let unblocking = self.chains.iter().filter(|_| !has_remedies).filter_map(|chain| unblocking(chain, self.tool));
         let repairs = waits.iter().filter_map(|wait| match wait {
             Wait::Fencing { node, obstacles: None } if self.troubles.unfenced.contains(node) => {
@@ -155,9 +156,9 @@ impl Diagnosis {
             _ => None,
         });
         let of_facts = repairs.chain(advice(&self.chains, &waits, &self.troubles, self.tool)).chain(unblocking).map(Item::from);
-        let Some(answer) = &self.answer else { return of_facts.collect() };
+        let remedies = self.remedies.iter().map(|remedy| remedy_item(remedy, &self.explanation, self.tool));
+        let Some(answer) = &self.answer else { return of_facts.chain(remedies).collect() };
         let advice = general_advice(answer, self.tool).into_iter().map(Item::from);
-        let remedies = answer.remedies.iter().map(|remedy| remedy_item(remedy, &self.explanation, self.tool));
         let is_failure = |at: &NodeObstacle| matches!(at.obstacle, Obstacle::Failed { .. });
         // Advice about failures is for the next time. Other advice is better than the remedies.
         match &answer.cause {

@@ -2,14 +2,18 @@
 
 use crate::analysis::explain::{
     Answer, Bond, Change, Condition, DRBD_CONSTRAINT, Explanation, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle,
-    Obstacle, Part, PromotionNote, Remedy, ResourceKind, Tool,
+    Obstacle, Part, PromotionNote, Remedy, ResourceKind, Spot, Tool,
 };
+use crate::analysis::search::{SideEffect, Wish};
 use crate::cib::Score;
 use crate::model::Role;
 use crate::report::passage::Item;
 
 use super::commands::{AND, commands, list_devices, refresh, set_attribute};
-use super::words::{change_text, place_text};
+use super::words::{change_text, names_text, place_text};
+
+/// How many side effects the text names. JSON has all of them.
+const SHOWN_EFFECTS: usize = 4;
 
 /// Advice that can't be tried.
 pub(super) fn general_advice(answer: &Answer, tool: Tool) -> Option<String> {
@@ -76,24 +80,43 @@ fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
     }
 }
 
-/// What a remedy does that neither starts nor moves the resource.
-const KEEPS_PLACE: &str = "the cluster manages the resource again";
-
 /// Describes a remedy: its condition, the command, and what it does.
 pub(super) fn remedy_item(remedy: &Remedy, explained: &Explanation, tool: Tool) -> Item {
     let condition = remedy.condition.map_or("", condition_text);
     let instruction = commands(tool, &remedy.measure, &remedy.spots, AND).unwrap_or_else(|| measure_text(&remedy.measure));
-    let also = match &remedy.also[..] {
-        [] => String::new(),
-        [only] => format!("; also, {}", next_text(only)),
-        [first, second] => format!("; also, {}, and {}", next_text(first), next_text(second)),
-        [first, others @ ..] => format!("; also, {}, and {} other resources change", next_text(first), others.len()),
+    let also = side_effects_text(&remedy.side_effects, &remedy.measure).map_or_else(String::new, |text| format!("; {text}"));
+    let effect = match (&remedy.effect, &remedy.wish) {
+        (Some(part), _) => next_text(part),
+        (None, Wish::Allowed(_)) if matches!(remedy.measure, Measure::StopChecks { .. }) => "no probe fails there".to_owned(),
+        (None, Wish::Allowed(_)) => format!("{} may run there again", explained.resource),
+        (None, _) => "the cluster manages the resource again".to_owned(),
     };
-    let effect = remedy.effect.as_ref().map_or_else(|| KEEPS_PLACE.to_owned(), next_text);
     // The effect names only the first member that changes, and the reader has asked about the whole group.
     let member = remedy.effect.as_ref().filter(|_| explained.kind == ResourceKind::Group);
     let group = member.map_or_else(String::new, |_| format!(" (it is in the group {})", explained.resource));
     Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then {effect}{group}{also}") }
+}
+
+/// What a measure does to other resources, if anything.
+pub(super) fn side_effects_text(effects: &[SideEffect], measure: &Measure) -> Option<String> {
+    let more = effects.len().checked_sub(SHOWN_EFFECTS).filter(|&more| more > 0).map(|more| format!("{more} more change"));
+    let texts: Vec<String> = effects.iter().take(SHOWN_EFFECTS).map(|effect| effect_text(effect, measure)).chain(more).collect();
+    (!texts.is_empty()).then(|| format!("also {}", texts.join("; ")))
+}
+
+fn effect_text(effect: &SideEffect, measure: &Measure) -> String {
+    let is_probed = measure.steps().iter().any(|step| matches!(step, Measure::Change { change: Change::Cleanup { .. } }));
+    let (resource, words, nodes) = match effect {
+        SideEffect::Stop { resource, nodes } => (resource, "is stopped on", nodes),
+        // A probe may find it running.
+        SideEffect::Start { resource, nodes } if is_probed => (resource, "runs on", nodes),
+        SideEffect::Start { resource, nodes } => (resource, "starts on", nodes),
+        SideEffect::Move { resource, nodes } => (resource, "moves to", nodes),
+        SideEffect::Restart { resource, nodes } => (resource, "restarts on", nodes),
+        SideEffect::Promote { resource, nodes } => (resource, "is promoted on", nodes),
+        SideEffect::Demote { resource, nodes } => (resource, "has no primary on", nodes),
+    };
+    format!("{resource} {words} {}", names_text(nodes))
 }
 
 /// Describes what a primitive will be.
@@ -130,6 +153,15 @@ pub(super) fn condition_text(condition: Condition) -> &'static str {
     }
 }
 
+impl Measure {
+    /// The commands of `pengine` that carry it out, or else a description.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn instruction(&self) -> String {
+        commands(Tool::Pengine, self, &vec![Spot::Usual; self.steps().len()], AND).unwrap_or_else(|| measure_text(self))
+    }
+}
+
 pub(super) fn measure_text(measure: &Measure) -> String {
     match measure {
         Measure::Change { change: Change::Quorum } => "starting more nodes, until there is quorum".to_owned(),
@@ -150,6 +182,9 @@ pub(super) fn measure_text(measure: &Measure) -> String {
             Some(value) => format!("setting {name} of {owner} to {value}"),
             None => format!("removing {name} of {owner}"),
         },
+        Measure::CleanupEverywhere { resource } => format!("cleaning up the failures of {resource}"),
+        Measure::ClearMoves { resource } => format!("ending the moves and bans of {resource}"),
+        Measure::ConfirmOff { node } => format!("confirming that {node} is off"),
         Measure::Add { id, .. } => format!("adding the constraint {id}"),
         Measure::Several { measures } => measures.iter().map(measure_text).collect::<Vec<_>>().join(", and "),
     }

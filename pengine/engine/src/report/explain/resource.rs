@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::explain::{
-    Doubt, Doubts, Explanation, NodeCondition, NodeVerdict, Part, ResourceKind, Troubles, Verdict, Wait,
+    Caveats, Doubt, Doubts, Explanation, Next, NodeCondition, NodeVerdict, Outlook, Part, Presence, Proviso, ResourceKind,
+    Troubles, Verdict, Wait,
 };
 use crate::cib::Score;
 use crate::model::{Role, Task};
@@ -20,14 +21,6 @@ use super::words::{change_text, condition_text, contribution_text, names_text, p
 pub(super) struct Detail {
     pub with_causes: bool,
     pub with_change: bool,
-}
-
-/// What a diagnosis knows about a resource beyond its explanation.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Caveats<'d> {
-    pub doubts: &'d Doubts,
-    pub troubles: &'d Troubles,
-    pub waits: &'d [Wait],
 }
 
 impl Explanation {
@@ -47,9 +40,8 @@ impl Explanation {
         let fenced =
             caveats.waits.iter().filter_map(|wait| if let Wait::Fencing { node, .. } = wait { Some(node) } else { None });
         let actions = match &fenced.collect::<Vec<_>>()[..] {
-            [] => {
-                remote_condition(caveats.waits).map_or_else(|| "Actions".to_owned(), |condition| format!("Actions, {condition}"))
-            }
+            [] => Proviso::of_remotes(caveats.waits)
+                .map_or_else(|| "Actions".to_owned(), |proviso| format!("Actions, {}", proviso_text(&proviso))),
             nodes => format!("Actions, provided that the fencing of {} succeeds", names_text(nodes)),
         };
         let lists = [
@@ -62,177 +54,30 @@ impl Explanation {
         lists.into_iter().flatten().collect()
     }
 
-    pub(super) fn headline(&self, tells_management: bool, Caveats { doubts, troubles, waits }: Caveats<'_>) -> String {
-        let is_left_alone = tells_management && !self.managed && !self.blocked;
+    pub(super) fn headline(&self, tells_management: bool, caveats: Caveats<'_>) -> String {
+        let Outlook { now, next, proviso, lacks_primary } = self.outlook(caveats);
         // Behind a list of nodes, "failed" would seem to be about the last one.
-        let marks_nodes = self.active_on.len() > 1
-            && self.parts.iter().any(|part| !part.active_on.is_empty() && troubles.failed.contains(&part.resource));
-        let states =
-            [(self.failed && !marks_nodes, "failed"), (self.blocked && !marks_nodes, "blocked"), (is_left_alone, "not managed")];
-        let remarks = remarks_text(&states);
-        let states: Vec<&str> = states.iter().filter(|(is_so, _)| *is_so).map(|(_, state)| *state).collect();
-        let kind = match self.kind {
-            ResourceKind::Primitive => "",
-            ResourceKind::Group => ", a group,",
-            ResourceKind::Clone => ", a clone,",
-            ResourceKind::Bundle => ", a bundle,",
+        let marks_nodes = matches!(now, Presence::PartlyFailed(_));
+        let states = [
+            (self.failed && !marks_nodes, "failed"),
+            (self.blocked && !marks_nodes, "blocked"),
+            (tells_management && !self.managed && !self.blocked, "not managed"),
+        ];
+        let marks: Vec<&str> = states.iter().filter(|(is_so, _)| *is_so).map(|(_, state)| *state).collect();
+        let (name, now) = (&self.resource, presence_text(&now, caveats.troubles));
+        let next = next.map_or_else(String::new, |next| format!(", and {}", next_text(&next)));
+        let proviso = proviso.map_or_else(String::new, |proviso| format!(" {}", proviso_text(&proviso)));
+        let future = format!("{next}{proviso}{}", if lacks_primary { ", but has no primary" } else { "" });
+        let (kind, marked) = match self.kind {
+            ResourceKind::Primitive => ("", (self.active_on.len() > 1 && !marks.is_empty()).then_some(name.as_str())),
+            ResourceKind::Group => (", a group,", (self.failed && !marks_nodes).then_some("The group")),
+            ResourceKind::Clone => (", a clone,", None),
+            ResourceKind::Bundle => (", a bundle,", None),
         };
-        let is_lost_node = |node: &String| {
-            self.parts.iter().any(|part| part.active_on.contains(node) && doubts.get(&part.resource) == Some(&Doubt::LostNode))
-        };
-        let now = match (self.kind, &self.active_on[..]) {
-            (ResourceKind::Primitive, nodes) => present_text(self.role, nodes, doubts.get(&self.resource)),
-            (_, []) => present_text(Role::Stopped, &[], doubts.values().find(|&doubt| *doubt == Doubt::NotProbed)),
-            (_, nodes) if nodes.iter().any(is_lost_node) => {
-                let (lost, others): (Vec<&String>, Vec<&String>) = nodes.iter().partition(|node| is_lost_node(node));
-                let noun = if lost.len() > 1 { "nodes" } else { "node" };
-                let lost = format!("possibly still active on the lost {noun} {}", names_text(&lost));
-                if others.is_empty() { lost } else { format!("active on {}, and {lost}", names_text(&others)) }
-            }
-            (_, nodes) if marks_nodes => {
-                let on = |node: &String| self.parts.iter().filter(|part| part.active_on.contains(node)).collect::<Vec<_>>();
-                let is_well = |node: &&String| trouble_text(&on(node), troubles).is_empty();
-                // The troubled nodes come first, so that their remarks can't seem to be about the whole list.
-                let troubled =
-                    nodes.iter().filter(|node| !is_well(node)).map(|node| node.clone() + &trouble_text(&on(node), troubles));
-                format!("active on {}", names_text(&Vec::from_iter(troubled.chain(nodes.iter().filter(is_well).cloned()))))
-            }
-            (_, nodes) => format!("active on {}", nodes.join(", ")),
-        };
-        let is_held = waits.iter().any(|wait| matches!(wait, Wait::InTheWay { .. }));
-        // What keeps it from stopping on a lost node no longer matters after the fencing.
-        let is_lost = waits.iter().any(|wait| matches!(wait, Wait::Fencing { node, .. } if self.active_on.contains(node)));
-        let is_unknown = doubts.get(&self.resource) == Some(&Doubt::NotProbed);
-        // The CIB doesn't show an attempt that is under way, so the node that makes it is not known.
-        let is_connecting = waits.iter().any(|wait| matches!(wait, Wait::Connection { node } if *node == self.resource));
-        let next = match self.kind {
-            ResourceKind::Primitive if is_connecting => ", and will start".to_owned(),
-            ResourceKind::Primitive if is_held => ", and stays there for now".to_owned(),
-            ResourceKind::Primitive if is_lost && self.assigned_to.is_some() && !self.can_start() => {
-                ", and the cluster decides about its start after the fencing".to_owned()
-            }
-            ResourceKind::Primitive if is_lost && !self.managed && !self.blocked => {
-                ", and the cluster decides about it after the fencing".to_owned()
-            }
-            ResourceKind::Primitive if is_unknown && self.assigned_to.is_none() => {
-                ", and the cluster doesn't start it".to_owned()
-            }
-            ResourceKind::Primitive => format!(", and {}", self.future()),
-            _ if is_held => String::new(),
-            _ => self.future_nodes(troubles),
-        };
-        let unfenced = waits.iter().filter_map(|wait| match wait {
-            Wait::Fencing { node, obstacles: Some(_) } if !next.is_empty() && self.can_start() => Some(node),
-            _ => None,
-        });
-        let condition = match &unfenced.collect::<Vec<_>>()[..] {
-            [] if next.is_empty() => String::new(),
-            [] => remote_condition(waits).map_or_else(String::new, |condition| format!(" {condition}")),
-            nodes => format!(" once the cluster has fenced {}", names_text(nodes)),
-        };
-        let lacks_primary = troubles.lacks_primary && self.kind != ResourceKind::Primitive;
-        let condition = if lacks_primary { condition + ", but has no primary" } else { condition };
-        match self.active_on.len() > 1 && self.kind == ResourceKind::Primitive {
-            true if !states.is_empty() => {
-                format!("{0} is {now}{next}{condition}. {0} is marked as {1}.", self.resource, names_text(&states))
-            }
-            true => format!("{} is {now}{next}{condition}.", self.resource),
-            false if self.kind == ResourceKind::Group && self.failed && !marks_nodes => {
-                format!("{}{kind} is {now}{next}{condition}. The group is marked as {}.", self.resource, names_text(&states))
-            }
-            false => format!("{}{kind} is {now}{remarks}{next}{condition}.", self.resource),
+        match marked {
+            Some(marked) => format!("{name}{kind} is {now}{future}. {marked} is marked as {}.", names_text(&marks)),
+            None => format!("{name}{kind} is {now}{}{future}.", remarks_text(&states)),
         }
-    }
-
-    fn future(&self) -> String {
-        let can_start = self.can_start();
-        match (&self.active_on[..], &self.assigned_to) {
-            ([], None) => "stays stopped".to_owned(),
-            (_, None) => "will be stopped".to_owned(),
-            ([], Some(to)) if can_start && self.next_role == Role::Promoted => format!("will be promoted on {to}"),
-            ([], Some(to)) if can_start => format!("will be started on {to}"),
-            ([at], Some(to)) if !can_start && at == to && !self.is_planned("stop", at) => "stays as it is".to_owned(),
-            ([at], Some(to)) if !can_start && at == to => "will be stopped. Its next start is blocked".to_owned(),
-            (_, Some(to)) if !can_start => format!("its start on {to} is blocked"),
-            ([at], Some(to)) if at == to && self.next_role > Role::Started && self.role != self.next_role => {
-                format!("will be {} there", self.next_role.as_str().to_lowercase())
-            }
-            ([at], Some(to)) if at == to && self.is_planned("stop", to) && self.is_planned("start", to) => {
-                "restarts there".to_owned()
-            }
-            ([at], Some(to)) if at == to => "stays there".to_owned(),
-            (_, Some(to)) if self.migrates() => format!("migrates live to {to}"),
-            (nodes, Some(to)) if nodes.contains(to) => format!("should run only on {to}"),
-            (_, Some(to)) => format!("will move to {to}"),
-        }
-    }
-
-    /// The nodes where a group, clone or bundle will be active, if that changes.
-    fn future_nodes(&self, troubles: &Troubles) -> String {
-        let stays_up = |part: &&Part| part.next_role != Role::Stopped;
-        let stuck = self.parts.iter().filter(|part| self.is_stuck(part, troubles)).flat_map(|part| &part.active_on);
-        let nodes = self.parts.iter().filter(stays_up).filter_map(|part| part.assigned_to.as_ref());
-        let nodes: BTreeSet<&String> = nodes.chain(stuck).collect();
-        if !self.can_start() {
-            let stops =
-                |part: &Part| part.active_on.iter().all(|node| self.has_action(&part.resource, "stop", node, Verdict::Planned));
-            let starts = |part: &Part| {
-                part.assigned_to.iter().any(|node| self.has_action(&part.resource, "start", node, Verdict::Planned))
-            };
-            let ends = !self.active_on.is_empty() && self.parts.iter().all(|part| stops(part) && !starts(part));
-            return if ends { ", and will be stopped".to_owned() } else { String::new() };
-        }
-        if nodes == self.active_on.iter().collect() {
-            let has = |part: &Part, task| {
-                part.assigned_to.iter().any(|node| self.has_action(&part.resource, task, node, Verdict::Planned))
-            };
-            let is_new = |part: &&Part| part.next_role == Role::Promoted && part.role != Role::Promoted;
-            if let Some(node) = self.parts.iter().filter(is_new).find_map(|part| part.assigned_to.as_ref()) {
-                return format!(", and will be promoted on {node}");
-            }
-            if let Some(part) = self.parts.iter().find(|part| part.role == Role::Promoted && part.next_role != Role::Promoted) {
-                return format!(", and will be demoted on {}", part.active_on.join(", "));
-            }
-            return match self.parts.iter().filter(|part| has(part, "stop") && has(part, "start")).count() {
-                0 => String::new(),
-                count if count == self.parts.len() => ", and restarts".to_owned(),
-                _ => ", and restarts in part".to_owned(),
-            };
-        }
-        let nodes: Vec<&str> = nodes.into_iter().map(String::as_str).collect();
-        if nodes.is_empty() {
-            ", and will be stopped".to_owned()
-        } else {
-            let is_shrinking = nodes.iter().all(|node| self.active_on.iter().any(|active| active == node));
-            format!(", and will be active {}on {}", if is_shrinking { "only " } else { "" }, nodes.join(", "))
-        }
-    }
-
-    /// Whether a part stays as it is, wherever it should be.
-    fn is_stuck(&self, part: &Part, troubles: &Troubles) -> bool {
-        let stops = |node: &String| self.has_action(&part.resource, "stop", node, Verdict::Planned);
-        troubles.blocked.contains(&part.resource) && !part.active_on.is_empty() && !part.active_on.iter().any(stops)
-    }
-
-    /// Whether the resource itself will run somewhere.
-    pub(super) fn runs(&self) -> bool {
-        match self.kind {
-            ResourceKind::Primitive => self.assigned_to.is_some() && self.can_start(),
-            _ => self.parts.iter().any(|part| part.assigned_to.is_some()) && self.can_start(),
-        }
-    }
-
-    fn is_planned(&self, task: &str, node: &str) -> bool {
-        self.has_action(&self.resource, task, node, Verdict::Planned)
-    }
-
-    fn migrates(&self) -> bool {
-        let migration = format!("{}_migrate_to_0", self.resource);
-        self.actions.iter().any(|at| at.action == migration && at.verdict == Verdict::Planned)
-    }
-
-    fn can_start(&self) -> bool {
-        !self.actions.iter().any(|action| action.verdict == Verdict::Impossible && action.node.is_some())
     }
 
     /// Describes a part, and whether it restarts or can't be started.
@@ -253,11 +98,6 @@ impl Explanation {
             () if has("start", Verdict::Planned) && has("stop", Verdict::Planned) => format!("{whole}, restarts there"),
             () => whole,
         }
-    }
-
-    fn has_action(&self, resource: &str, task: &str, node: &str, verdict: Verdict) -> bool {
-        let key = format!("{resource}_{task}_0");
-        self.actions.iter().any(|at| at.action == key && at.node.as_deref() == Some(node) && at.verdict == verdict)
     }
 
     fn node_item(&self, node: &NodeVerdict) -> Item {
@@ -319,20 +159,59 @@ impl Explanation {
     }
 }
 
-/// The condition for starts that need a remote node which is not connected.
-fn remote_condition(waits: &[Wait]) -> Option<String> {
-    let (mut in_maintenance, mut awaited) = (Vec::new(), Vec::new());
-    for wait in waits {
-        match wait {
-            Wait::RemoteMaintenance { node } => in_maintenance.push(node),
-            Wait::Connection { node } => awaited.push(node),
-            _ => {}
+fn presence_text(presence: &Presence<'_>, troubles: &Troubles) -> String {
+    match presence {
+        Presence::Single { role, nodes, doubt } => present_text(*role, nodes, *doubt),
+        Presence::PartlyLost { lost, others } => {
+            let noun = if lost.len() > 1 { "nodes" } else { "node" };
+            let lost = format!("possibly still active on the lost {noun} {}", names_text(lost));
+            if others.is_empty() { lost } else { format!("active on {}, and {lost}", names_text(others)) }
         }
+        Presence::PartlyFailed(nodes) => {
+            let mut nodes: Vec<(&String, String)> =
+                nodes.iter().map(|(node, parts)| (*node, trouble_text(parts, troubles))).collect();
+            // The troubled nodes come first, so that their remarks can't seem to be about the whole list.
+            nodes.sort_by_key(|(_, trouble)| trouble.is_empty());
+            format!("active on {}", names_text(&Vec::from_iter(nodes.iter().map(|(node, trouble)| format!("{node}{trouble}")))))
+        }
+        Presence::Active(nodes) => format!("active on {}", nodes.join(", ")),
     }
-    if in_maintenance.is_empty() {
-        (!awaited.is_empty()).then(|| format!("if the cluster can connect to {}", names_text(&awaited)))
-    } else {
-        Some(format!("once you end the maintenance of {}", names_text(&in_maintenance)))
+}
+
+fn next_text(next: &Next<'_>) -> String {
+    match next {
+        Next::StaysStopped => "stays stopped".to_owned(),
+        Next::IsNotStarted => "the cluster doesn't start it".to_owned(),
+        Next::Stays => "stays there".to_owned(),
+        Next::StaysForNow => "stays there for now".to_owned(),
+        Next::StaysAsItIs => "stays as it is".to_owned(),
+        Next::Stops => "will be stopped".to_owned(),
+        Next::StopsAndCannotStart => "will be stopped. Its next start is blocked".to_owned(),
+        Next::Starts(None) => "will start".to_owned(),
+        Next::Starts(Some(node)) => format!("will be started on {node}"),
+        Next::CannotStart(node) => format!("its start on {node} is blocked"),
+        Next::Promoted(node) => format!("will be promoted on {node}"),
+        Next::Demoted(nodes) => format!("will be demoted on {}", nodes.join(", ")),
+        Next::ChangesRole(role) => format!("will be {} there", role.as_str().to_lowercase()),
+        Next::RestartsThere => "restarts there".to_owned(),
+        Next::Restarts { is_whole: true } => "restarts".to_owned(),
+        Next::Restarts { is_whole: false } => "restarts in part".to_owned(),
+        Next::Migrates(node) => format!("migrates live to {node}"),
+        Next::Moves(node) => format!("will move to {node}"),
+        Next::KeepsOnly(node) => format!("should run only on {node}"),
+        Next::ActiveOn { nodes, is_fewer } => {
+            format!("will be active {}on {}", if *is_fewer { "only " } else { "" }, nodes.join(", "))
+        }
+        Next::DecidedAfterFencing { is_about_start: true } => "the cluster decides about its start after the fencing".to_owned(),
+        Next::DecidedAfterFencing { is_about_start: false } => "the cluster decides about it after the fencing".to_owned(),
+    }
+}
+
+fn proviso_text(proviso: &Proviso<'_>) -> String {
+    match proviso {
+        Proviso::Fencing(nodes) => format!("once the cluster has fenced {}", names_text(nodes)),
+        Proviso::EndOfMaintenance(nodes) => format!("once you end the maintenance of {}", names_text(nodes)),
+        Proviso::Connection(nodes) => format!("if the cluster can connect to {}", names_text(nodes)),
     }
 }
 

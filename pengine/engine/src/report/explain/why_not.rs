@@ -3,10 +3,10 @@
 use super::assumptions::assumed_fencing_passage;
 use super::chain::{chain_passages, wait_passage};
 use super::commands::commands;
-use super::remedy::{condition_text, measure_text};
+use super::remedy::{condition_text, measure_text, side_effects_text};
 use super::text_of;
 use super::words::names_text;
-use crate::analysis::explain::{Chain, Change, Condition, FORMAT, Hint, Measure, Tool, Wait};
+use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, Tool, Wait};
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::analysis::search::{self, Danger, Effort, Events, Expectations, SideEffect};
 use crate::analysis::simulate::SimulateError;
@@ -16,9 +16,6 @@ use crate::report::passage::{Item, Passage, PassageKind, page_of};
 
 /// What stands between two commands. Programs read it in JSON, so it is not the separator of a shell.
 const THEN: &str = ", then ";
-
-/// How many side effects the text names. JSON has all of them.
-const SHOWN_EFFECTS: usize = 4;
 
 /// Whether a cluster does what somebody expects, and if not, what would make it do so.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -95,7 +92,7 @@ impl WhyNot {
             text: (*text).to_owned(),
             instead: misses.iter().find(|miss| miss.index == index).map(|miss| miss.found.clone()),
         };
-        let solutions = solutions.into_iter().map(|search::Solution { measure, spots, condition, also, danger }| Solution {
+        let solutions = solutions.into_iter().map(|search::Solution { measure, spots, condition, also, danger, .. }| Solution {
             command: commands(tool, &measure, &spots, THEN),
             measure,
             condition,
@@ -197,35 +194,13 @@ impl Solution {
     #[doc(hidden)]
     #[must_use]
     pub fn item(&self) -> Item {
-        let more = self.also.len().checked_sub(SHOWN_EFFECTS).filter(|&more| more > 0).map(|more| format!("{more} more change"));
-        let effects: Vec<String> =
-            self.also.iter().take(SHOWN_EFFECTS).map(|effect| effect_text(effect, &self.measure)).chain(more).collect();
         Item::Remedy {
             condition: self.condition.map_or("", condition_text),
             measure: self.measure.clone(),
             instruction: self.command.clone().unwrap_or_else(|| measure_text(&self.measure)),
-            effect: if effects.is_empty() {
-                "no other resource is affected".to_owned()
-            } else {
-                format!("also {}", effects.join("; "))
-            },
+            effect: side_effects_text(&self.also, &self.measure).unwrap_or_else(|| "no other resource is affected".to_owned()),
         }
     }
-}
-
-fn effect_text(effect: &SideEffect, measure: &Measure) -> String {
-    let is_probed = measure.steps().iter().any(|step| matches!(step, Measure::Change { change: Change::Cleanup { .. } }));
-    let (resource, words, nodes) = match effect {
-        SideEffect::Stop { resource, nodes } => (resource, "is stopped on", nodes),
-        // A probe may find it running.
-        SideEffect::Start { resource, nodes } if is_probed => (resource, "runs on", nodes),
-        SideEffect::Start { resource, nodes } => (resource, "starts on", nodes),
-        SideEffect::Move { resource, nodes } => (resource, "moves to", nodes),
-        SideEffect::Restart { resource, nodes } => (resource, "restarts on", nodes),
-        SideEffect::Promote { resource, nodes } => (resource, "is promoted on", nodes),
-        SideEffect::Demote { resource, nodes } => (resource, "has no primary on", nodes),
-    };
-    format!("{resource} {words} {}", names_text(nodes))
 }
 
 fn danger_text(danger: Danger) -> &'static str {

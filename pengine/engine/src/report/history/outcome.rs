@@ -5,8 +5,8 @@ use std::iter::once;
 use super::cause::was_fenced_and_is_back;
 use super::moment::{Moment, PlannedChange};
 use super::records::Record;
-use crate::analysis::record::EntryResult;
 use super::steps::{Operation, Step, steps_of};
+use crate::analysis::record::EntryResult;
 use crate::report::document::{NodeVerb, PlannedAction, ResourceAction, Role, Verb};
 
 /// By how many seconds the clocks of two nodes may differ. An older record was not made for the plan.
@@ -195,7 +195,11 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
         };
         // Both times are rounded down.
         let has_begun = record.time.is_some_and(|end| end.saturating_sub(record.seconds) <= dropped.time.saturating_add(1));
-        (node == host && has_begun).then_some(if record.result == EntryResult::AsExpected { Outcome::Done } else { Outcome::Failed })
+        (node == host && has_begun).then_some(if record.result == EntryResult::AsExpected {
+            Outcome::Done
+        } else {
+            Outcome::Failed
+        })
     }
 
     /// Whether a later input shows that a resource without a record has been running all the time.

@@ -33,7 +33,9 @@ impl Records {
         let mut found = Self::default();
         for state in cib.section("status").into_iter().flat_map(|status| status.children_named("node_state")) {
             for history in state.descendants().filter(|element| element.name() == "lrm_resource") {
-                let last = Entry::all_in(history).filter_map(Record::of).max_by_key(|record| (record.result == EntryResult::Pending, record.call));
+                let last = Entry::all_in(history)
+                    .filter_map(Record::of)
+                    .max_by_key(|record| (record.result == EntryResult::Pending, record.call));
                 if let (Some(node), Some(name), Some(last)) = (state.attr("uname"), history.id(), last) {
                     found.0.entry(name_of(name).to_owned()).or_default().insert(node.to_owned(), last);
                 }

@@ -2,10 +2,10 @@
 
 use super::Remarks;
 use crate::actions::{can_fence, operation_settings};
+use crate::analysis::record::Entry;
 use crate::cib::{ElementRef, TimeZone, parse_integer};
 use crate::model::{ActionKey, FailedOperation, OnFail, PrintedKey, SchedulerState, Task};
 use crate::report::exit_text;
-use crate::analysis::record::Entry;
 
 /// Exit statuses of agents.
 const UNIMPLEMENTED: i64 = 3;

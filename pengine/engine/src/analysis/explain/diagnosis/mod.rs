@@ -1,5 +1,6 @@
 //! The short answer to "why?": the main cause, the way to it, and what helps.
 
+mod answer;
 mod cause;
 mod chain;
 mod doubts;
@@ -7,16 +8,16 @@ mod edits;
 mod facts;
 #[cfg(feature = "check")]
 mod hints;
+mod measure;
 mod neighbours;
 mod node;
 mod remedy;
-mod search;
 mod spot;
-mod switches;
 mod tool;
 mod troubles;
 mod waits;
 
+pub use answer::Answer;
 pub use cause::{
     AttributeTest, Bond, Companion, Dependency, FailureNote, Hint, LaterAction, LocationNote, MainCause, NodeObstacle, Obstacle,
     PromotionNote, SettingNote, SettingPlace,
@@ -26,8 +27,9 @@ pub(crate) use doubts::{Doubt, Doubts};
 pub use edits::{NewConstraint, ValueList};
 #[cfg(feature = "check")]
 pub(crate) use hints::hints_about;
+pub use measure::{Condition, Measure};
 pub use node::{NodeDiagnosis, diagnose_node};
-pub use remedy::{Condition, Measure, Remedy};
+pub use remedy::Remedy;
 pub(crate) use spot::Spot;
 pub use tool::Tool;
 pub(crate) use troubles::Troubles;
@@ -41,7 +43,6 @@ use super::{Explanation, Unknown};
 use crate::analysis::careful::{Policy, decide};
 use crate::cib::Cib;
 use crate::model::Settings;
-use search::Found;
 
 /// The explanation of a resource, with a short answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,6 +61,9 @@ pub struct Diagnosis {
     pub tool: Tool,
     /// The short answer; `None` if nothing special decides.
     pub answer: Option<Answer>,
+    /// What helps, the best first.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) remedies: Vec<Remedy>,
     /// Other primitives that change their places, too, because colocations connect them with the resource.
     pub companions: Vec<Companion>,
     /// Planned actions of other resources that wait for those of the resource.
@@ -75,19 +79,6 @@ pub struct Diagnosis {
     pub(crate) implied_by: Option<String>,
 }
 
-/// A main cause, and what helps.
-#[derive(Debug, Clone, PartialEq, Eq)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
-#[non_exhaustive]
-pub struct Answer {
-    /// The cause.
-    pub cause: MainCause,
-    /// The way from the explained resource to the one that the cause is about.
-    pub path: Vec<Dependency>,
-    /// What helps, the safest first. None of these cuts a dependency.
-    pub remedies: Vec<Remedy>,
-}
-
 /// Explains a resource, on all nodes or on one, and finds the main cause and remedies for it.
 ///
 /// # Errors
@@ -96,28 +87,22 @@ pub struct Answer {
 pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&str>) -> Result<Diagnosis, Unknown> {
     let settings = with_causes(settings);
     let mut schedule = decide(cib, &settings, Policy::of(cib));
-    let mut explanation = explain_schedule(cib, &settings, &mut schedule, resource, node)?;
+    let mut explanation = explain_schedule(&mut schedule, resource, node)?;
     let context = ExplainContext::of(&schedule);
     let asked = context.resource(resource)?;
-    let own_hold = context.held(asked).map(|cause| Answer { cause, path: Vec::new(), remedies: Vec::new() });
-    let answer = own_hold.or_else(|| {
-        context.main_cause(asked).map(|found| match (context.held(found.at), found.cause) {
-            (Some(cause), MainCause::NotManaged { .. }) => Answer { cause, path: found.path, remedies: Vec::new() },
-            (_, cause) => {
-                let found = Found { cause, ..found };
-                Answer { remedies: context.remedies(cib, &settings, asked, &found), path: found.path, cause: found.cause }
-            }
-        })
-    });
-    if answer.as_ref().is_some_and(|answer| matches!(answer.cause, MainCause::Held { .. })) {
-        explanation.change = None;
-    }
+    let chains = context.chains_of_resource(asked);
+    let answer = context.answer(asked, &chains);
+    // A precaution ends with its cause, so no change of the resource helps.
+    let is_held = answer.as_ref().is_some_and(|answer| matches!(answer.cause, MainCause::Held { .. }));
+    let remedies = if is_held { Vec::new() } else { context.remedies(asked, &chains) };
+    explanation.change = if is_held { None } else { context.smallest_change(asked, node, &remedies)? };
+    let answer = answer.map(|answer| Answer { remedies: remedies.clone(), ..answer });
     let (companions, later) = (context.companions(asked), context.later_actions(asked));
     #[cfg(feature = "check")]
     let hints = hints::about(cib, settings.now, &context, asked);
     #[cfg(not(feature = "check"))]
     let hints = Vec::new();
-    let (chains, mut waits) = (context.chains_of_resource(asked), context.waits(asked));
+    let mut waits = context.waits(asked);
     waits.extend(context.obstacles(asked, schedule.blocked_changes()));
     let bundle = context.run.cluster.bundle_of(asked).filter(|_| context.run[asked].clone_config().is_some());
     Ok(Diagnosis {
@@ -126,6 +111,7 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
         waits,
         tool: Tool::of(cib),
         answer,
+        remedies,
         companions,
         later,
         hints,

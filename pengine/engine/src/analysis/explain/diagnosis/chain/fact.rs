@@ -34,7 +34,6 @@ impl Chain {
     }
 
     /// The ids of the constraints that its fact names.
-    #[cfg(feature = "check")]
     pub(crate) fn constraints(&self) -> Vec<&str> {
         match &self.fact {
             Fact::Location { by, rather, .. } => {
@@ -220,6 +219,20 @@ pub enum Fact {
 }
 
 impl Fact {
+    /// The node that it counts against.
+    pub(crate) fn node(&self) -> Option<&str> {
+        match self {
+            Self::Failure { node, .. }
+            | Self::Node { node, .. }
+            | Self::Health { node, .. }
+            | Self::Location { node, .. }
+            | Self::NotAllowed { node, .. }
+            | Self::Colocation { node, .. }
+            | Self::Obstacle { at: NodeObstacle { node, .. }, .. } => Some(node),
+            _ => None,
+        }
+    }
+
     /// The resource, node or ticket that it is about. Empty for the whole cluster.
     #[must_use]
     pub fn subject(&self) -> &str {

@@ -12,6 +12,7 @@ mod places;
 mod resources;
 mod roles;
 mod search;
+mod settings;
 
 pub use fact::{Chain, Effect, Fact, NodeEvent, Reach, Rule};
 
@@ -20,7 +21,7 @@ use super::super::context::{ExplainContext, with_causes};
 use crate::analysis::careful::{Policy, decide};
 use crate::cib::Cib;
 use crate::model::{NodeId, ResourceId, Settings};
-use search::{Question, Search};
+use search::{Contest, Question, Search};
 
 /// The greatest number of chains for one resource or node.
 const MAX_CHAINS: usize = 256;
@@ -75,6 +76,13 @@ impl ExplainContext<'_, '_> {
             }
         }
         chains
+    }
+
+    /// Why a resource is not on some nodes.
+    pub(super) fn chains_against(&self, resource: ResourceId, nodes: &[NodeId]) -> Vec<Chain> {
+        let rather = self.assigned(resource);
+        Search::new(self, MAX_CHAINS)
+            .answer(nodes.iter().map(|&node| Question::Off(Contest { resource, node, rather })).collect())
     }
 
     pub(super) fn chains_of_node(&self, node: NodeId) -> Vec<Chain> {

@@ -2,11 +2,11 @@
 
 use super::super::super::context::ExplainContext;
 use super::super::super::{ContributionNote, PlacementReason, Relation};
-use super::super::{MainCause, NodeObstacle};
+use super::super::{MainCause, NodeObstacle, Obstacle};
 use super::Fact;
 use super::search::{Contest, Leads, Question, Tie};
 use crate::cib::Score;
-use crate::model::{BanReason, Cause, Contribution, LocationId, NodeId, ResourceId, Role, this_with};
+use crate::model::{BanReason, Cause, Contribution, LocationId, NodeId, ResourceId, Role, ShutdownLock, this_with};
 
 impl ExplainContext<'_, '_> {
     pub(super) fn why_off(&self, contest: Contest, leads: &mut Leads) {
@@ -157,6 +157,44 @@ impl ExplainContext<'_, '_> {
             }
             Cause::Instances if cluster[resource].active_on.contains(&node) => leads.fallbacks.push(obstacle()),
             Cause::Instances | Cause::Node | Cause::BundleNode | Cause::Stickiness | Cause::Promotion => {}
+        }
+    }
+
+    pub(in super::super) fn obstacle_of(&self, at: ResourceId, node: NodeId, part: Contribution) -> Obstacle {
+        let cluster = &self.run.cluster;
+        match part.cause {
+            Cause::MigrationThreshold | Cause::Failure | Cause::HardError | Cause::FatalError | Cause::FailedStop => {
+                let (count, mut failure) = (self.fail_count(at, node), self.last_failure(at, node));
+                let is_hard = |ban: &Contribution| matches!(ban.cause, Cause::HardError | Cause::FatalError);
+                if let Some(failure) = failure.as_mut().filter(|_| self.bans(at, node).iter().any(is_hard)) {
+                    failure.is_fatal = false;
+                }
+                // Some failures on one node ban the resource from all.
+                if failure.is_none() && count == Score::ZERO {
+                    return Obstacle::Other { by: self.note(part) };
+                }
+                Obstacle::Failed { count, threshold: self.run[at].migration_threshold, failure }
+            }
+            Cause::Location(id) if cluster[id].is_health => Obstacle::Health,
+            Cause::Location(id) => Obstacle::Location { by: self.location(&cluster[id], part.score, node) },
+            Cause::Ticket(id) => {
+                let ticket = cluster.tickets.get(cluster[id].ticket);
+                Obstacle::Ticket {
+                    ticket: ticket.map(|ticket| ticket.id.clone()).unwrap_or_default(),
+                    standby: ticket.is_some_and(|ticket| ticket.granted && ticket.standby),
+                }
+            }
+            Cause::ShutdownLock => {
+                let locked_to = self.run[at].lock.as_ref().map(|lock: &ShutdownLock| self.node_name(lock.node));
+                Obstacle::ShutdownLock { locked_to: locked_to.unwrap_or_default() }
+            }
+            Cause::Utilization => self.missing_capacity(at, node).unwrap_or_else(|| Obstacle::Other { by: self.note(part) }),
+            Cause::Colocation { via, with } if cluster[via].explicit && !cluster[via].score.is_negative() => {
+                let colocation = &cluster[via];
+                let role = if colocation.primary == with { colocation.primary_role } else { None };
+                Obstacle::Colocation { id: self.constraint_id(&colocation.id), with: self.resource_name(with), role }
+            }
+            _ => Obstacle::Other { by: self.note(part) },
         }
     }
 

@@ -2,8 +2,10 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use crate::cib::ElementRef;
 use crate::model::{ActionId, ColocationId, NodeId, ResourceId};
 
+use super::super::super::Relation;
 use super::super::super::context::ExplainContext;
 use super::super::{Bond, Dependency, MainCause};
 use super::{Chain, Fact};
@@ -208,6 +210,29 @@ impl ExplainContext<'_, '_> {
             | Question::Primary(at, _) => Some(at),
             Question::Off(contest) | Question::Wish(contest) => Some(contest.resource),
             Question::Action(_) | Question::Node(_) | Question::Health(_) | Question::Load => None,
+        }
+    }
+
+    /// What a colocation means for the resource that is not `with`.
+    pub(super) fn colocation_bond(&self, via: ColocationId, with: ResourceId) -> Bond {
+        let (cluster, colocation) = (&self.run.cluster, &self.run.cluster[via]);
+        let id = self.constraint_id(&colocation.id);
+        let has = |set: ElementRef<'_>, resource: ResourceId| {
+            set.children().any(|member| member.id() == Some(&cluster[resource].xml_id))
+        };
+        let mut sets =
+            self.constraint(&colocation.id).into_iter().flat_map(|constraint| constraint.children_named("resource_set"));
+        match (cluster.ancestry(with).find(|&at| cluster[at].is_group()), Relation::between(cluster, via, with)) {
+            (Some(group), _) if colocation.id == "#group-members" => Bond::Group { id: cluster[group].xml_id.clone() },
+            _ if colocation.score.is_negative() => Bond::Apart { id },
+            (_, Relation::For) => Bond::Followed { id },
+            _ if !colocation.score.is_infinite() => Bond::Preferred { id },
+            _ => match sets
+                .find(|&set| colocation.primary_role.is_none() && has(set, colocation.primary) && has(set, colocation.dependent))
+            {
+                Some(set) => Bond::Set { id, members: set.children().filter_map(ElementRef::id).map(str::to_owned).collect() },
+                None => Bond::Colocation { id, role: colocation.primary_role },
+            },
         }
     }
 
