@@ -106,3 +106,26 @@ fn the_resources_on_a_failed_guest_recover() -> Result<(), Failed> {
     assert!(report.scenarios.iter().all(|at| at.end == End::Settled), "{report:?}");
     Ok(())
 }
+
+#[test]
+fn a_pending_start_is_no_endless_repetition() {
+    let pending = "<lrm id='1'><lrm_resources><lrm_resource id='web' class='ocf' provider='p' type='t'><lrm_rsc_op id='web_last_0' \
+                   operation='start' call-id='-1' rc-code='193' op-status='-1' interval='0'/></lrm_resource></lrm_resources></lrm>";
+    let state = |id, lrm| {
+        format!(
+            "<node_state id='{id}' uname='n{id}' in_ccm='true' crmd='online' join='member' expected='member'>{lrm}</node_state>"
+        )
+    };
+    let text = format!(
+        "<cib validate-with='pacemaker-4.0' have-quorum='1'><configuration><nodes><node id='1' uname='n1'/><node id='2' uname='n2'/>\
+         <node id='3' uname='n3'/></nodes><resources><primitive id='power' class='stonith' type='fence_ipmilan'/>\
+         <primitive id='web' class='ocf' provider='p' type='t'/></resources></configuration><status>{}</status></cib>",
+        [state(1, pending), state(2, ""), state(3, "")].concat()
+    );
+    let (cib, settings) = (Cib::parse(text).unwrap(), Settings::default());
+    let audit = Audit::begin(&cib, &settings);
+    let failure = audit.carry_out(&Scenario::NodeFailure { node: "n1".to_owned() });
+    let report = audit.report(vec![failure]);
+    assert_eq!(report.start, End::Settled);
+    assert!(report.scenarios[0].survives.contains(&"web".to_owned()), "{report:?}");
+}

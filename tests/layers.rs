@@ -49,6 +49,8 @@ const CONTROLLER: &[&str] = &[
     "xpath",
     "verdict",
     "completion",
+    "forecast",
+    "rejection",
     "core",
     "compat",
     "configuration_log",
@@ -297,6 +299,35 @@ fn only_the_engine_decodes_history_entries() {
     let found = files_with(&CRATES[1..], &[r#""rc-code""#, r#""op-status""#, r#""transition-key""#]);
     // The replies of Pacemaker's fencer have attributes with the same names.
     assert_eq!(found, ["daemon/tools/src/ipc/fencer.rs"]);
+}
+
+#[test]
+fn only_the_edges_use_the_released_messages() {
+    let found = files_with(&["pengine/controller"], &["compat::"]);
+    assert_eq!(found, ["pengine/controller/src/compat/replies.rs"]);
+    // Elsewhere they are used where a request or a reply passes a socket, or travels between nodes.
+    const EDGES: &[&str] = &[
+        "console/src/cluster/",
+        "daemon/practice/src/",
+        "daemon/src/cluster/delivery.rs",
+        "daemon/src/cluster/requests.rs",
+        "daemon/src/cluster/supplement.rs",
+        "daemon/src/core.rs",
+        "daemon/src/remote",
+        "daemon/src/server/",
+        "daemon/src/standalone.rs",
+        "daemon/tools/src/",
+        "pengine/cli/src/live/",
+    ];
+    let mut found = files_with(CRATES, &["pengine_controller::compat", "pengine_controller::verdict::compat"]);
+    found.retain(|file| !EDGES.iter().any(|edge| file.starts_with(edge)));
+    assert_eq!(found, [""; 0]);
+}
+
+#[test]
+fn the_core_spells_no_command() {
+    let found = files_with(&["pengine/controller"], &["'pengine ", ": pengine ", "\"pengine ", "pengine_command("]);
+    assert!(!found.is_empty() && found.iter().all(|file| !file.contains("/core/")), "{found:?}");
 }
 
 #[test]

@@ -17,6 +17,7 @@ use crate::worker::{Host, StartedInstance, WorkerEffect};
 
 /// A node without a cluster.
 #[derive(Debug)]
+#[cfg_attr(test, derive(Clone))]
 pub struct StandaloneNode {
     name: String,
     settings: Settings,

@@ -7,35 +7,26 @@ extern crate pengine_testing;
 mod agent_calls;
 mod agents;
 mod alerts;
-mod changes;
 mod crash_safety;
 mod executor;
 mod fencing;
 mod first_run;
-mod life;
-mod old_clients;
-mod options;
 mod other_users;
-mod parameters;
 mod preflight;
-mod problems;
 mod promptness;
 mod real_cluster;
-mod recovery;
 #[cfg(feature = "remote")]
 mod remote_daemon;
 #[cfg(feature = "remote")]
 mod remote_messages;
 mod secrets;
 mod service;
-mod simulation;
 mod support;
 mod texts;
 mod time_zones;
 mod tools;
 mod web_service;
 mod wire_format;
-mod world;
 
 use std::process::ExitCode;
 
@@ -44,7 +35,7 @@ use pengine_testing::{Harness, run};
 fn main() -> ExitCode {
     run(Harness {
         tests_per_processor: 4,
-        slow: &["agents::", "crash_safety::", "executor::fence_agents::", "simulation::", "web_service::"],
+        slow: &["agents::", "crash_safety::", "executor::fence_agents::", "web_service::"],
         in_threads: &[],
     })
 }

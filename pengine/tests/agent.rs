@@ -75,6 +75,6 @@ fn unknown_names_have_a_suggestion() {
     ] {
         let output = agent(&words);
         assert_eq!(output.status.code(), Some(105), "{words:?}");
-        assert_eq!(String::from_utf8(output.stderr).unwrap(), format!("pengine: {message}\n"));
+        assert_eq!(String::from_utf8(output.stderr).unwrap(), format!("error: {message}\n"));
     }
 }

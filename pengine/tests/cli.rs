@@ -261,7 +261,7 @@ fn a_failed_run_overwrites_no_files() {
     assert_eq!(unreadable.status.code(), Some(65));
     let unknown_node = simulate(&["-S", "-O", kept, "-G", kept, "-d", "n9"], CIB);
     assert_eq!(unknown_node.status.code(), Some(70));
-    assert_eq!(stderr(&unknown_node), "pengine: node 'n9' is unknown: only --node-up can add a node\n");
+    assert_eq!(stderr(&unknown_node), "error: node 'n9' is unknown: only --node-up can add a node\n");
     assert_eq!(fs::read_to_string(kept).unwrap(), "as it was");
     assert_eq!(folder.names(), ["kept"]);
 }
@@ -271,7 +271,7 @@ fn files_that_cannot_be_written_are_reported() {
     for (option, status) in [("-G", 74), ("-D", 74), ("-O", 105), ("-I", 105), ("--output-to", 105)] {
         let output = simulate(&["-S", option, "/nonexistent/file"], CIB);
         assert_eq!(output.status.code(), Some(status));
-        assert!(stderr(&output).starts_with("pengine: could not create '/nonexistent/file': "));
+        assert!(stderr(&output).starts_with("error: could not create '/nonexistent/file': "));
         assert_eq!(stdout(&output), "");
     }
 }
@@ -287,7 +287,7 @@ fn errors_in_the_input_are_reported_with_their_place() {
         let input = folder.file("bad.xml", text);
         let output = simulate(&["-S", "-x", input.to_str().unwrap()], "");
         let message = stderr(&output);
-        assert!(message.starts_with(&format!("pengine: {}: {place}", input.display())), "{message}");
+        assert!(message.starts_with(&format!("error: {}: {place}", input.display())), "{message}");
         assert_eq!(message.lines().count(), 1);
         assert_eq!((stdout(&output), output.status.code()), (String::new(), Some(status)));
     }
@@ -314,7 +314,7 @@ fn compressed_files_are_read() {
 #[test]
 fn unsupported_options_are_reported() {
     let output = simulate(&["--output-as=html"], CIB);
-    let message = "pengine: there is no output format 'html'; use --output-as=text, json, xml or none\n";
+    let message = "error: there is no output format 'html'; use --output-as=text, json, xml or none\n";
     assert_eq!((stderr(&output).as_str(), output.status.code()), (message, Some(105)));
     for wrong in [&["--no-such-option"][..], &["-Z"], &["--sim"], &["-x"], &["-N", "x"], &["--quiet=1"], &["-$", "-x"]] {
         let output = simulate(wrong, CIB);
@@ -364,7 +364,7 @@ fn a_directory_can_be_profiled() {
     let shown = stdout(&output);
     assert!(shown.starts_with(&format!("Timings:\n  * Testing {}/a.xml ... 0.", folder.0.display())), "{shown}");
     assert_eq!(shown.lines().count(), 2);
-    assert!(stderr(&output).starts_with("pengine: left out: "));
+    assert!(stderr(&output).starts_with("warning: left out: "));
 }
 
 #[test]
@@ -381,7 +381,7 @@ fn a_closed_output_is_not_an_error() {
 #[test]
 fn an_invalid_date_is_reported_and_the_clock_is_used() {
     let output = simulate(&["-R", "-t", "2026-13-45"], CIB);
-    let message = "pengine: --set-datetime: '2026-13-45' is not a date like '2026-11-24 15:30:00Z'; using the current time\n";
+    let message = "warning: --set-datetime: '2026-13-45' is not a date like '2026-11-24 15:30:00Z'; using the current time\n";
     assert_eq!((stderr(&output).as_str(), output.status.code()), (message, Some(0)));
     assert!(stdout(&output).starts_with("Setting effective cluster time: 2026-13-45\n"));
 }

@@ -120,7 +120,7 @@ fn unknown_names_are_reported() {
     for words in [&["nothing"][..], &["webip", "--node", "nowhere"], &["--action", "nothing_start_0"]] {
         let output = explain("web-standby", words);
         assert_eq!(output.status.code(), Some(105), "{words:?}");
-        assert!(String::from_utf8_lossy(&output.stderr).starts_with("pengine: there is no "), "{words:?}");
+        assert!(String::from_utf8_lossy(&output.stderr).starts_with("error: there is no "), "{words:?}");
     }
     assert_eq!(explain("web-standby", &[]).status.code(), Some(64));
     assert_eq!(explain("no-such-fixture", &["webip"]).status.code(), Some(65));

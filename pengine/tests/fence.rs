@@ -163,7 +163,7 @@ fn the_command_ends_when_the_node_is_fenced() {
 fn failed_fencing_is_reported_with_the_error_of_each_device() {
     let daemon = Daemon::start(node("bob", false, true), Some(failed()));
     let (text, status) = daemon.run(&["node", "fence", "bob"]);
-    let expected = "pengine: bob could not be fenced:\n  ipmi, called from alice: Connection timed out\n  pdu, called from carol: Login failed\n\
+    let expected = "error: bob could not be fenced:\n  ipmi, called from alice: Connection timed out\n  pdu, called from carol: Login failed\n\
         The cluster keeps trying; if you have made sure that its power is off, confirm it with 'pengine node confirm-off bob'\n";
     assert_eq!((text.as_str(), status), (expected, Some(1)));
 }
@@ -213,7 +213,7 @@ fn confirm_off_needs_a_confirmation() {
     let (_, status) = daemon.run(&["node", "confirm-off", "bob", "--yes"]);
     assert_eq!((status, daemon.changed()), (Some(0), vec![confirm(true), confirm(false)]));
     let online = Daemon::start(node("bob", true, false), None);
-    assert_eq!(online.run(&["node", "confirm-off", "bob", "--yes"]), ("pengine: bob is not off\n".to_owned(), Some(1)));
+    assert_eq!(online.run(&["node", "confirm-off", "bob", "--yes"]), ("error: bob is not off\n".to_owned(), Some(1)));
 }
 
 #[test]

@@ -65,9 +65,9 @@ fn explain_tells_a_file_from_a_resource() {
     assert_eq!(pengine(folder.path(), "explain a.xml --diff a.xml").0, 0);
     assert_eq!(pengine(folder.path(), "explain web a.xml --diff a.xml").0, 0);
     let (status, _, message) = pengine(folder.path(), "explain a.xml");
-    assert_eq!((status, &*message), (64, "pengine: which resource? Name it before the file: pengine explain RESOURCE a.xml\n"));
+    assert_eq!((status, &*message), (64, "error: which resource? Name it before the file: pengine explain RESOURCE a.xml\n"));
     let (status, _, message) = pengine(folder.path(), "explain a.xml web");
-    assert_eq!((status, &*message), (64, "pengine: the resource comes before the file: pengine explain web a.xml\n"));
+    assert_eq!((status, &*message), (64, "error: the resource comes before the file: pengine explain web a.xml\n"));
     assert_eq!(pengine(folder.path(), "explain web --action web_start_0 -x a.xml").0, 64);
 }
 
@@ -91,7 +91,7 @@ fn a_file_in_another_encoding_is_saved_in_utf_8() {
 #[test]
 fn a_cut_off_file_is_reported_with_its_line() {
     let folder = folder_with("a.xml", CIB.split_at(CIB.find("</resources").unwrap()).0);
-    let message = "pengine: a.xml: line 11, column 5: the element <resources> that begins here has no end, because the end of the text \
+    let message = "error: a.xml: line 11, column 5: the element <resources> that begins here has no end, because the end of the text \
                    is missing\n";
     for (command, status) in [("simulate", 65), ("audit", 65), ("report", 65), ("check", 2), ("explain web", 65)] {
         let found = pengine(folder.path(), &format!("{command} a.xml"));
@@ -113,9 +113,9 @@ fn a_file_of_another_kind_is_named() {
     ] {
         let name = if file == "-" { "standard input" } else { file };
         let found = pengine(folder.path(), &format!("simulate {file}"));
-        assert_eq!(found, (65, String::new(), format!("pengine: {name}: {message}\n")));
+        assert_eq!(found, (65, String::new(), format!("error: {name}: {message}\n")));
     }
-    assert!(pengine(folder.path(), "check a.json").2.starts_with("pengine: a.json: this is JSON, but a CIB is XML"));
+    assert!(pengine(folder.path(), "check a.json").2.starts_with("error: a.json: this is JSON, but a CIB is XML"));
 }
 
 #[test]

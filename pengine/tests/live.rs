@@ -434,7 +434,7 @@ fn without_a_word_the_users_own_daemon_is_meant() {
 fn a_daemon_that_is_not_there_is_told() {
     let output = pengine(Path::new("/nonexistent/socket")).arg("status").output().unwrap();
     assert_eq!((output.status.code(), output.stdout.as_slice()), (Some(102), b"".as_slice()));
-    let expected = "pengine: can't reach the daemon at /nonexistent/socket: No such file or directory (os error 2); \
+    let expected = "error: can't reach the daemon at /nonexistent/socket: No such file or directory (os error 2); \
         is pengined running, and does --socket name its socket?\n";
     assert_eq!(String::from_utf8_lossy(&output.stderr), expected);
 }
@@ -451,7 +451,7 @@ fn a_daemon_that_goes_away_is_told() {
     let output = pengine(&socket).arg("status").output().unwrap();
     daemon.join().unwrap();
     assert_eq!(output.status.code(), Some(102));
-    assert!(String::from_utf8_lossy(&output.stderr).starts_with("pengine: the connection to the daemon at "));
+    assert!(String::from_utf8_lossy(&output.stderr).starts_with("error: the connection to the daemon at "));
 }
 
 #[test]

@@ -53,5 +53,5 @@ fn a_cluster_that_does_not_answer_is_reported() {
     let folder = tempfile::tempdir().unwrap();
     let output = pengine(folder.path(), "echo 'Could not connect' >&2; exit 102", &["check"], Stdio::null());
     let message = String::from_utf8(output.stderr).unwrap();
-    assert_eq!(message, "pengine: could not get the CIB from Pacemaker; cibadmin says: Could not connect\n");
+    assert_eq!(message, "error: could not get the CIB from Pacemaker; cibadmin says: Could not connect\n");
 }

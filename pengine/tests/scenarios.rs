@@ -23,7 +23,7 @@ const DB: &str = "node alice
 node bob
 node carol
 primitive fence stonith:fence_sbd
-primitive db pgsql op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted
+primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted
 clone db-clone db meta promotable=true
 location db-on-alice db-clone role=Promoted 5: alice
 primitive mail Dummy

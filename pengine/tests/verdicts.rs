@@ -1,4 +1,4 @@
-//! Commands give no false all-clear, and agree with each other.
+//! Commands give no false all-clear, and agree with each other. NODE-58 says when a change is carried out.
 
 use crate::practice::Cluster;
 
@@ -76,7 +76,7 @@ fn a_move_to_a_node_in_standby_is_never_accepted_in_silence() {
 fn a_dry_run_says_that_nothing_was_monitored_during_maintenance() {
     let cluster = cluster(WEB);
     expect(&cluster, "resource maintenance web on --wait", 0, "");
-    expect(&cluster, "resource maintenance web off --dry-run", 0, "resource refresh");
+    expect(&cluster, "resource maintenance web off --dry-run", 0, "'pengine resource refresh web'");
 }
 
 #[test]
@@ -148,6 +148,7 @@ fn withdrawing_a_failed_fencing_is_not_blamed_for_an_older_block() {
     expect(&cluster, "node attribute delete a terminate --lifetime=reboot --wait", 0, "");
 }
 
+/// NODE-58: a move away from an old failure is no miss of the change that ends the maintenance.
 #[test]
 fn the_end_of_a_maintenance_is_not_blamed_for_an_older_block() {
     let cluster = cluster(

@@ -6,9 +6,9 @@ use pengine::config::Config;
 use pengine::fencing::FenceSetup;
 use pengine_controller::Time;
 
-use super::configuration::Plot;
 use super::world::World;
 use super::{BEGIN, audit_of};
+use pengine_testing::plots::Plot;
 
 /// A cluster of the nodes a and b.
 pub fn at_rest(configuration: &str) -> World {
@@ -28,7 +28,7 @@ fn after_failed_stop(service: &str, configuration: &str) -> World {
 #[test]
 fn a_spare_instance_does_not_start_where_a_stop_has_failed() {
     let clone = "primitive disk ocf:x:service op monitor interval=10s\nclone disks disk meta clone-max=3 migration-threshold=0";
-    assert_eq!(after_failed_stop("disk", clone).log, ["stop disk on a"]);
+    assert_eq!(after_failed_stop("disk", clone).base.machines.log, ["stop disk on a"]);
 }
 
 /// The blocked resource pushes the group away. The plan for that has the stops of the members, but its starts wait for ever.
@@ -39,7 +39,7 @@ fn a_group_that_a_stuck_transition_has_stopped_starts_again() {
         "primitive address ocf:x:service\nprimitive server ocf:x:service\ngroup site address server\nprimitive web ocf:x:service\n\
          colocation with-site 500: web site\norder after-site Mandatory: site web",
     );
-    assert_eq!(world.nodes_of("server"), ["b"].into(), "{:?}", world.log);
+    assert_eq!(world.nodes_of("server"), ["b"].into(), "{:?}", world.base.machines.log);
 }
 
 /// The primary is demoted before its stop fails, so the group has stopped by then. Without a device, nothing starts it again.
@@ -63,7 +63,7 @@ fn what_needs_a_primary_is_lost_if_nobody_can_fence_after_its_failed_stop() {
 #[test]
 fn a_device_can_fence_after_its_stop_has_failed() {
     let devices = "primitive power stonith:fence_x pcmk_host_list=a,b\nlocation not-on-b power -inf: b";
-    let setup = FenceSetup::read(after_failed_stop("power", devices).cluster.cib(), &Settings::default());
+    let setup = FenceSetup::read(after_failed_stop("power", devices).base.cluster.cib(), &Settings::default());
     assert!(setup.as_called_by("power", "a", "b").is_some());
     assert!(setup.as_called_by("power", "b", "a").is_none());
 }

@@ -1,6 +1,5 @@
 //! Each row of an audit says what the cluster really does. The judge is the real controller with simulated machines, for random clusters.
 
-mod configuration;
 mod failed_stops;
 mod restarts;
 mod timing;
@@ -12,8 +11,8 @@ use pengine::audit::{Audit, Disturbance, Move, Scenario, ScenarioReport};
 use pengine::config::Config;
 use pengine::{Cib, Settings};
 use pengine_controller::Time;
+use pengine_testing::plots::{LARGE, Plot};
 
-use configuration::{LARGE, Plot};
 use world::World;
 
 /// How many clusters there are, unless `PENGINE_AUDITS` says another number. `PENGINE_SEED` chooses one cluster.
@@ -75,7 +74,7 @@ fn without_places(row: &Row) -> Row {
 }
 
 fn audit_of(world: &World) -> Audit {
-    let cib = Cib::parse(world.cluster.cib().to_xml()).unwrap();
+    let cib = Cib::parse(world.base.cluster.cib().to_xml()).unwrap();
     Audit::begin(&cib, &Settings { now: i64::from(BEGIN) + 200, ..Settings::default() })
 }
 
@@ -93,8 +92,10 @@ fn judge(seed: u64, differences: &mut Vec<String>) -> Vec<Row> {
         // A service may move only at the next check of the cluster. None may have to wait for that.
         let fates = without_places(&seen_on_machines(&world, scenario, &soon));
         if fates != without_places(&seen) {
-            differences
-                .push(format!("seed {seed}, {scenario:?}\n  at first: {fates:?}\n  later: {seen:?}\n{plot:?}\n{:?}", after.log));
+            differences.push(format!(
+                "seed {seed}, {scenario:?}\n  at first: {fates:?}\n  later: {seen:?}\n{plot:?}\n{:?}",
+                after.base.machines.log
+            ));
         }
         if plot.nodes.len() == LARGE && matches!(scenario, Scenario::StartFailure { .. } | Scenario::StopFailure { .. }) {
             (told, seen) = (without_places(&told), without_places(&seen));
@@ -106,7 +107,7 @@ fn judge(seed: u64, differences: &mut Vec<String>) -> Vec<Row> {
             let (only_told, only_seen) = (differing(&told, &seen), differing(&seen, &told));
             differences.push(format!(
                 "seed {seed}, {scenario:?}\n  audit: {only_told:?}\n  truth: {only_seen:?}\n{plot:?}\n{:?}",
-                after.log
+                after.base.machines.log
             ));
         }
         told

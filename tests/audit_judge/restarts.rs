@@ -14,7 +14,7 @@ fn a_primary_that_restarts_for_an_ordering_does_not_fail() {
         ));
         world.set_score("store", "a");
         let after = world.after(&Scenario::ResourceFailure { resource: "disk".into(), service: "disk".into(), node: "a".into() });
-        let steps: Vec<&str> = after.log.iter().filter_map(|line| line.strip_suffix(" store on a")).collect();
+        let steps: Vec<&str> = after.base.machines.log.iter().filter_map(|line| line.strip_suffix(" store on a")).collect();
         assert_eq!(steps, ["demote", "stop", "start", "promote"]);
     }
 }

@@ -4,9 +4,9 @@ use pengine::audit::Scenario;
 use pengine::config::Config;
 use pengine_controller::Time;
 
-use super::configuration::Plot;
 use super::world::World;
 use super::{BEGIN, seen_on_machines, without_places};
+use pengine_testing::plots::Plot;
 
 /// The failed starts interrupt transitions, and the next plans depend on how far the other services have got.
 #[test]

@@ -1,4 +1,4 @@
-//! A real controller with simulated machines. What runs on the machines is the truth, whatever the controller believes.
+//! The timing and the attributes that an audit assumes, around a real controller. What runs on the machines is the truth, whatever the controller believes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -7,9 +7,9 @@ use pengine::NodeState;
 use pengine::audit::Scenario;
 use pengine::config::Config;
 use pengine::transition::Work;
-use pengine_controller::{Change, Controller, Event, Job, Outcome, Time};
+use pengine_controller::{Change, Event, Job, Outcome, Time};
 
-use super::configuration::Plot;
+use pengine_testing::plots::Plot;
 
 /// A service and a node.
 type Place = (String, String);
@@ -21,21 +21,14 @@ const RECHECK: Duration = Duration::from_secs(15 * 60);
 
 #[derive(Clone)]
 pub struct World {
-    pub cluster: Controller,
-    now: Time,
+    pub base: pengine_test_world::World,
     nodes: usize,
     online: BTreeSet<String>,
     behind: Option<&'static str>,
-    /// What a monitor would find.
-    active: BTreeMap<Place, Outcome>,
     /// What has started since the last scenario began.
     pub started: BTreeSet<Place>,
-    /// The work since then, without monitors.
-    pub log: Vec<String>,
     /// The values of `pingd` that wait for the end of their dampening.
     dampened: BTreeMap<String, bool>,
-    cannot_stop: Option<Place>,
-    cannot_start: Option<String>,
     /// A service that ends its work only when all others have ended theirs.
     pub slow: Option<&'static str>,
 }
@@ -44,23 +37,19 @@ impl World {
     /// A cluster that has come to rest.
     pub fn at_rest(plot: &Plot, config: &Config, now: Time) -> Self {
         let mut world = Self {
-            cluster: Controller::new(config, now).unwrap(),
-            now,
+            base: pengine_test_world::World::at(config, now),
             nodes: plot.nodes.len(),
             online: plot.nodes.iter().map(|&node| node.to_owned()).collect(),
             behind: plot.behind,
-            active: BTreeMap::new(),
             started: BTreeSet::new(),
-            log: Vec::new(),
             dampened: BTreeMap::new(),
-            cannot_stop: None,
-            cannot_start: None,
             slow: None,
         };
+        world.base.machines.allows_twice = true;
         world.tell_members();
         world.run();
         if let Some(node) = plot.absent {
-            world.tell(Event::Leaving { node: node.to_owned() });
+            world.base.tell(Event::Leaving { node: node.to_owned() });
             world.run();
             world.switch_off(&[node]);
             world.run();
@@ -70,19 +59,20 @@ impl World {
 
     /// A copy of the cluster after a scenario.
     pub fn after(&self, scenario: &Scenario) -> Self {
-        let mut world = Self { started: BTreeSet::new(), log: Vec::new(), ..self.clone() };
+        let mut world = Self { started: BTreeSet::new(), ..self.clone() };
+        world.base.machines.log.clear();
         match scenario {
             Scenario::NodeFailure { node } => world.switch_off(&[node]),
             Scenario::PairFailure { nodes: [one, other] } => world.switch_off(&[one, other]),
-            Scenario::Standby { node } => world.cluster.apply(world.now, Change::standby(node, true)).unwrap(),
-            Scenario::QuorumLoss => world.tell(Event::members(&self.online, false)),
+            Scenario::Standby { node } => world.base.cluster.apply(world.base.now, Change::standby(node, true)).unwrap(),
+            Scenario::QuorumLoss => world.base.tell(Event::members(&self.online, false)),
             Scenario::ResourceFailure { service, node, .. } => world.spoil(service, node),
             Scenario::StopFailure { service, node, .. } => {
-                world.cannot_stop = Some((service.clone(), node.clone()));
+                world.base.machines.broken.insert(format!("stop {service} on {node}"));
                 world.report_failure(service, node);
             }
             Scenario::StartFailure { service } => {
-                world.cannot_start = Some(service.clone());
+                world.base.machines.broken.extend(self.online.iter().map(|node| format!("start {service} on {node}")));
                 self.nodes_of(service).iter().for_each(|node| world.report_failure(service, node));
             }
         }
@@ -93,11 +83,11 @@ impl World {
     /// The cluster after its regular checks have found nothing more to do. Some plans lead to another one, which nothing asks for.
     pub fn after_rechecks(mut self) -> Self {
         for _ in 0..10 {
-            let done = self.log.len();
-            self.now += RECHECK;
-            self.tell(Event::Tick);
+            let done = self.base.machines.log.len();
+            self.base.now += RECHECK;
+            self.base.tell(Event::Tick);
             self.run_for(Duration::ZERO);
-            if self.log.len() == done {
+            if self.base.machines.log.len() == done {
                 break;
             }
             self.run();
@@ -107,7 +97,7 @@ impl World {
 
     /// Gives a node a promotion score that no stop removes.
     pub fn set_score(&mut self, service: &str, node: &str) {
-        self.tell(Event::promotion_score(service, node, Some(1000)));
+        self.base.tell(Event::promotion_score(service, node, Some(1000)));
         self.run();
     }
 
@@ -121,26 +111,26 @@ impl World {
     }
 
     pub fn services(&self) -> BTreeSet<&str> {
-        self.active.keys().map(|(service, _)| service.as_str()).collect()
+        self.base.machines.active.keys().map(|(service, _)| service.as_str()).collect()
     }
 
     fn places(&self, service: &str, states: &[Outcome]) -> BTreeSet<&str> {
-        let found = self.active.iter().filter(|((own, _), state)| own == service && states.contains(state));
+        let found = self.base.machines.active.iter().filter(|((own, _), state)| own == service && states.contains(state));
         found.map(|((_, node), _)| node.as_str()).collect()
     }
 
     fn spoil(&mut self, service: &str, node: &str) {
-        self.active.insert((service.to_owned(), node.to_owned()), Outcome::failed("it hangs"));
+        self.base.machines.active.insert((service.to_owned(), node.to_owned()), Outcome::failed("it hangs"));
     }
 
     /// Makes the cluster recover a service, with or without a monitor.
     fn report_failure(&mut self, service: &str, node: &str) {
         self.spoil(service, node);
-        self.tell(Event::Failed { resource: service.to_owned(), node: node.to_owned() });
+        self.base.tell(Event::Failed { resource: service.to_owned(), node: node.to_owned() });
     }
 
     fn switch_off(&mut self, nodes: &[&str]) {
-        self.active.retain(|(_, node), _| !nodes.contains(&node.as_str()));
+        self.base.machines.active.retain(|(_, node), _| !nodes.contains(&node.as_str()));
         self.online.retain(|node| !nodes.contains(&node.as_str()));
         self.tell_members();
     }
@@ -148,11 +138,7 @@ impl World {
     /// Corosync's votes, with `two_node` for two nodes.
     fn tell_members(&mut self) {
         let quorum = self.online.len() * 2 > self.nodes || self.nodes == 2 && self.online.len() == 1;
-        self.tell(Event::members(&self.online, quorum));
-    }
-
-    fn tell(&mut self, event: Event) {
-        self.cluster.handle(self.now, event).unwrap();
+        self.base.tell(Event::members(&self.online, quorum));
     }
 
     fn run(&mut self) {
@@ -160,23 +146,23 @@ impl World {
     }
 
     fn run_for(&mut self, time: Duration) {
-        let end = self.now + time;
+        let end = self.base.now + time;
         let (slow_service, mut late) = (self.slow, Vec::<Job>::new());
         for _ in 0..100_000 {
             let is_slow = |job: &Job| slow_service.is_some() && job.work().resource() == slow_service;
-            let (slow, mut jobs): (Vec<Job>, Vec<Job>) = std::iter::from_fn(|| self.cluster.poll_job()).partition(is_slow);
+            let (slow, mut jobs): (Vec<Job>, Vec<Job>) = std::iter::from_fn(|| self.base.cluster.poll_job()).partition(is_slow);
             late.extend(slow);
             if jobs.is_empty() {
                 jobs = std::mem::take(&mut late);
-                jobs.retain(|job| self.cluster.open_jobs().any(|open| open.id() == job.id()));
+                jobs.retain(|job| self.base.cluster.open_jobs().any(|open| open.id() == job.id()));
             }
             if !jobs.is_empty() {
                 self.finish_together(&jobs);
             } else if !self.dampened.is_empty() {
                 self.end_dampening();
-            } else if self.now < end {
-                self.now = self.cluster.poll_timeout().map_or(end, |next| next.min(end));
-                self.tell(Event::Tick);
+            } else if self.base.now < end {
+                self.base.now = self.base.cluster.poll_timeout().map_or(end, |next| next.min(end));
+                self.base.tell(Event::Tick);
             } else {
                 return;
             }
@@ -196,46 +182,40 @@ impl World {
         }
         let (fencings, others): (Vec<_>, Vec<_>) =
             results.into_iter().partition(|(job, _)| matches!(job.work(), Work::Fence { .. }));
-        others.into_iter().for_each(|(job, outcome)| self.cluster.finish(self.now, job.id(), outcome).unwrap());
+        others.into_iter().for_each(|(job, outcome)| self.base.cluster.finish(self.base.now, job.id(), outcome).unwrap());
         // A node is gone before the device says so.
         if !fencings.is_empty() {
             self.switch_off(&fencings.iter().map(|(job, _)| job.work().node()).collect::<Vec<_>>());
         }
         for (job, outcome) in fencings {
-            if self.cluster.open_jobs().any(|open| open.id() == job.id()) {
-                self.cluster.finish(self.now, job.id(), outcome).unwrap();
+            if self.base.cluster.open_jobs().any(|open| open.id() == job.id()) {
+                self.base.cluster.finish(self.base.now, job.id(), outcome).unwrap();
             }
         }
     }
 
     fn carry_out(&mut self, work: &Work) -> Outcome {
         let place = (work.resource().unwrap_or_default().to_owned(), work.node().to_owned());
-        self.log.extend((!matches!(work, Work::Monitor { .. })).then(|| work.to_string()));
+        let outcome = self.base.machines.carry_out(work);
         match work {
-            Work::Monitor { .. } => return self.active.get(&place).cloned().unwrap_or(Outcome::Stopped),
-            Work::Start { resource, .. } if self.cannot_start.as_ref() == Some(resource) => return Outcome::failed("broken"),
-            Work::Stop { .. } if self.cannot_stop.as_ref() == Some(&place) => return Outcome::failed("stuck"),
+            _ if outcome != Outcome::Done => {}
             Work::Start { .. } => {
                 self.set_attributes(&place, true);
-                self.started.insert(place.clone());
-                self.active.insert(place, Outcome::Running);
+                self.started.insert(place);
             }
-            Work::Stop { .. } => {
-                self.set_attributes(&place, false);
-                self.active.remove(&place);
-            }
+            Work::Stop { .. } => self.set_attributes(&place, false),
             // A demotion repairs a primary, unless the service is beyond repair.
-            Work::Demote { .. } if self.cannot_stop.as_ref() == Some(&place) => {}
-            Work::Demote { .. } => drop(self.active.insert(place, Outcome::Running)),
-            Work::Promote { .. } => drop(self.active.insert(place, Outcome::Promoted)),
+            Work::Demote { resource, node, .. } if self.base.machines.broken.contains(&format!("stop {resource} on {node}")) => {
+                self.spoil(resource, node)
+            }
             _ => {}
         }
-        Outcome::Done
+        outcome
     }
 
     fn set_attributes(&mut self, (service, node): &Place, runs: bool) {
         if service == "db" {
-            self.tell(Event::promotion_score("db", node, (runs && self.behind != Some(node)).then_some(1000)));
+            self.base.tell(Event::promotion_score("db", node, (runs && self.behind != Some(node)).then_some(1000)));
         } else if service == "net" {
             self.dampened.insert(node.clone(), runs);
         }
@@ -244,8 +224,8 @@ impl World {
     /// A restart is shorter than the dampening, so the cluster hears only the last value.
     fn end_dampening(&mut self) {
         for (node, is_connected) in std::mem::take(&mut self.dampened) {
-            if self.cluster.status().nodes.iter().any(|at| at.name == node && at.state == NodeState::Online) {
-                self.tell(Event::Attribute { node, name: "pingd".to_owned(), value: is_connected.then(|| "1".to_owned()) });
+            if self.base.cluster.status().nodes.iter().any(|at| at.name == node && at.state == NodeState::Online) {
+                self.base.tell(Event::Attribute { node, name: "pingd".to_owned(), value: is_connected.then(|| "1".to_owned()) });
             }
         }
     }

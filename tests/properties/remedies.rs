@@ -24,6 +24,12 @@ fn is_device(cib: &Cib, id: &str) -> bool {
     cib.root().descendants().any(|element| element.id() == Some(id) && element.attr("class") == Some("stonith"))
 }
 
+/// Without fencing such a service is blocked, and an audit no longer counts it as working.
+fn has_failed_stop(cib: &Cib, id: &str) -> bool {
+    let mut histories = cib.root().descendants().filter(|element| element.name() == "lrm_resource");
+    histories.any(|history| history.id().map(pengine::base_name) == Some(id) && pengine::record::has_failed_stop(history))
+}
+
 /// The services that run when the cluster has come to rest.
 fn services_at_rest(cib: &Cib) -> Vec<String> {
     Audit::begin(cib, &settings()).report(Vec::new()).services
@@ -46,12 +52,12 @@ proptest! {
                 let changed = remedy.measure.carry_out(&cib, &settings);
                 prop_assert_eq!(dependencies(&cib), dependencies(&changed), "{:?}", remedy);
                 let after = services_at_rest(&changed);
-                let is_needed = |service: &&String| !is_device(&cib, service);
+                let is_needed = |service: &&String| !is_device(&cib, service) && !has_failed_stop(&cib, service);
                 prop_assert!(before.iter().filter(is_needed).all(|service| after.contains(service)), "{:?} stops {:?}", remedy, before);
                 if let Some(Part { resource, assigned_to: Some(node), .. }) = &remedy.effect {
-                    let answer = Question::default().expect(&format!("{resource} on {node}")).answer(&changed, &settings);
+                    let answer = Question::default().expect(&format!("{resource} not on {node}")).answer(&changed, &settings);
                     // The parts of a bundle are no subjects of expectations.
-                    prop_assert!(answer.as_ref().is_err() || answer.is_ok_and(|answer| answer.holds), "{:?}", remedy);
+                    prop_assert!(!answer.is_ok_and(|answer| answer.holds), "{:?}", remedy);
                 }
             }
         }

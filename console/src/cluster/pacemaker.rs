@@ -1,11 +1,10 @@
 //! The state of a cluster from its CIB alone, as Pacemaker has it.
 
-use pengine::report::document::{self, PrimitiveStatus};
 use pengine::wanted::Circumstances;
 use pengine::{Cib, Settings, Snapshot};
-use pengine_control::{ClusterStatus, Health, NodeStatus, ResourceStatus, TransitionState, TransitionStatus, Version};
-use pengine_controller::verdict::Verdict;
+use pengine_control::{ClusterStatus, Health};
 use pengine_controller::verdict::compat::to_reply;
+use pengine_controller::verdict::{Verdict, status_of};
 
 use crate::clock::now;
 
@@ -27,46 +26,7 @@ pub(super) fn verdict(cib: &Cib) -> Verdict {
 
 pub(super) fn status(cib: &Cib) -> ClusterStatus {
     let settings = Settings { now: now(), ..Settings::default() };
-    let status = Snapshot::read(cib, &settings).with_all_failures().status();
-    let root = |name: &str| cib.root().attr(name).unwrap_or_default();
-    let number = |name: &str| root(name).parse().unwrap_or(0);
-    let have_quorum = root("have-quorum") == "1";
-    ClusterStatus {
-        nodes: status.nodes.iter().map(node).collect(),
-        resources: status.primitives().into_iter().flat_map(resource).collect(),
-        have_quorum,
-        transition: TransitionStatus { state: TransitionState::Idle, ..TransitionStatus::default() },
-        version: Version { admin_epoch: number("admin_epoch"), epoch: number("epoch"), num_updates: number("num_updates") },
-        ..ClusterStatus::default()
-    }
-}
-
-fn node(node: &document::NodeStatus) -> NodeStatus {
-    NodeStatus {
-        name: node.name.clone(),
-        online: node.online,
-        standby: node.standby || node.standby_on_fail,
-        maintenance: node.maintenance,
-        dc: node.is_dc,
-        unclean: node.unclean,
-    }
-}
-
-fn resource(primitive: &PrimitiveStatus) -> Vec<ResourceStatus> {
-    let at = |node: Option<String>| ResourceStatus {
-        id: primitive.name.clone(),
-        agent: primitive.agent.clone(),
-        role: primitive.role.as_str().to_owned(),
-        node,
-        managed: primitive.managed,
-        failed: primitive.failed,
-        blocked: primitive.blocked,
-        pending: None,
-    };
-    if primitive.nodes.is_empty() {
-        return vec![at(None)];
-    }
-    primitive.nodes.iter().map(|node| at(Some(node.name.clone()))).collect()
+    status_of(cib, &Snapshot::read(cib, &settings).with_all_failures().status())
 }
 
 #[cfg(test)]

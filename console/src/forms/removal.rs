@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use pengine::cib::edit::{is_resource, keep_switches};
 use pengine::cib::{ElementId, ElementRef};
 use pengine::crm_language::{element, remove};
-use pengine_controller::core::{Unstoppable, stops_before_removal};
+use pengine_controller::rejection::{Unstoppable, stops_before_removal};
 
 use crate::access::Posted;
 use crate::app::{App, Shared};

@@ -1,5 +1,7 @@
 //! The decisions of the cluster as incidents: each has a cause, and opens to the decisions that followed from it.
 
+use std::collections::BTreeSet;
+
 use maud::{Markup, html};
 
 use super::path_of;
@@ -8,6 +10,7 @@ use crate::clock::{time_element, time_text};
 use crate::icons::icon;
 use crate::past::{Entry, Kind};
 use crate::plan::in_brief;
+use crate::words::listed;
 
 /// A decision that comes later than so many seconds after the last one begins a new incident.
 const PAUSE: i64 = 60;
@@ -32,6 +35,7 @@ pub(super) fn element(entries: &[Entry]) -> Markup {
 fn item(incident: &[Entry]) -> Markup {
     let Some(first) = incident.first() else { return html! {} };
     let plan = in_brief(incident.iter().flat_map(|entry| entry.decision.changes()).map(|change| &change.action));
+    let unfenced = Vec::from_iter(BTreeSet::from_iter(incident.iter().flat_map(|entry| &entry.unfenced).map(String::as_str)));
     html! {
         li {
             (sign(first.kind))
@@ -39,7 +43,8 @@ fn item(incident: &[Entry]) -> Markup {
                 summary {
                     strong { (first.headline) }
                     (time_element(first.decision.time))
-                    span { @match plan { Some(plan) => { "Plan: " (plan) "." }, None => "Nothing was started, stopped or moved." } }
+                    span { @match plan { Some(plan) => { "Plan: " (plan) "." }, None => "Nothing was started, stopped or moved." }
+                        @if !unfenced.is_empty() { " Fencing " (listed(&unfenced)) " has failed." } }
                     (icon("chevron-down"))
                 }
                 ol {

@@ -6,7 +6,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::past::{Entry, Nodes, Places};
+use crate::past::{Entry, Nodes, Places, Presence};
+use crate::words::listed;
 
 /// A service with more nodes only says how many it has.
 const NAMED: usize = 3;
@@ -15,7 +16,7 @@ const NAMED: usize = 3;
 #[derive(Debug)]
 pub(super) struct Lane<'p> {
     pub(super) service: &'p str,
-    /// There are none while the service doesn't exist, or its state is unknown.
+    /// There are none while the service doesn't exist, or is unmanaged on a node that is offline.
     pub(super) stretches: Vec<Stretch<'p>>,
     /// The positions of the entries that tell of its failures.
     pub(super) failures: Vec<usize>,
@@ -58,10 +59,20 @@ impl<'p> Lane<'p> {
 }
 
 impl Stretch<'_> {
+    fn nodes_with(&self, wanted: Presence) -> impl Iterator<Item = &str> {
+        self.nodes.iter().filter(move |(_, presence)| **presence == wanted).map(|(node, _)| node.as_str())
+    }
+
+    /// Whether the service is only on nodes that are lost and not fenced.
+    pub(super) fn is_unknown(&self) -> bool {
+        !self.nodes.is_empty() && self.nodes_with(Presence::Unknown).count() == self.nodes.len()
+    }
+
     /// The only node, or else the only one where the service is promoted.
     pub(super) fn main_node(&self) -> Option<&str> {
-        let mut candidates = self.nodes.iter().filter(|(_, is_promoted)| **is_promoted || self.nodes.len() == 1);
-        candidates.next().filter(|_| candidates.next().is_none()).map(|(node, _)| node.as_str())
+        let only = self.nodes_with(Presence::Running).filter(|_| self.nodes.len() == 1);
+        let mut candidates = self.nodes_with(Presence::Promoted).chain(only);
+        candidates.next().filter(|_| candidates.next().is_none())
     }
 
     /// The text for a bar with room for so many letters. If all nodes don't fit, it names the main one or counts them.
@@ -69,6 +80,7 @@ impl Stretch<'_> {
         let short = match self.main_node() {
             Some(node) if self.nodes.len() > 1 => format!("★ {node} +{}", self.nodes.len() - 1),
             Some(node) => node.to_owned(),
+            None if self.is_unknown() => "unknown".to_owned(),
             None => format!("{} nodes", self.nodes.len()),
         };
         let fitting = [&self.text("★"), &short].into_iter().find(|text| text.chars().count() <= room).cloned();
@@ -77,15 +89,16 @@ impl Stretch<'_> {
 
     /// Where the service runs, such as "alice ★, bob". `promoted` follows the nodes with that role, which come first.
     pub(super) fn text(&self, promoted: &str) -> String {
-        let with_role =
-            |wanted: bool| self.nodes.iter().filter(move |(_, is_promoted)| **is_promoted == wanted).map(|(node, _)| node);
-        let mut names: Vec<String> = with_role(true).take(NAMED).map(|node| format!("{node} {promoted}")).collect();
-        match self.nodes.len() {
-            0 => names.push("stopped".to_owned()),
-            1..=NAMED => names.extend(with_role(false).cloned()),
-            all if names.is_empty() => names.push(format!("{all} nodes")),
-            all => names.push(format!("{} more", all - names.len())),
+        let unknown = Vec::from_iter(self.nodes_with(Presence::Unknown));
+        let mut names: Vec<String> =
+            self.nodes_with(Presence::Promoted).take(NAMED).map(|node| format!("{node} {promoted}")).collect();
+        match self.nodes.len() - unknown.len() {
+            0 => names.extend(unknown.is_empty().then(|| "stopped".to_owned())),
+            1..=NAMED => names.extend(self.nodes_with(Presence::Running).map(str::to_owned)),
+            known if names.is_empty() => names.push(format!("{known} nodes")),
+            known => names.push(format!("{} more", known - names.len())),
         }
+        names.extend((!unknown.is_empty()).then(|| format!("unknown on {}", listed(&unknown))));
         names.join(", ")
     }
 }

@@ -157,6 +157,7 @@ impl Picture<'_> {
         let class = match colour {
             Some(colour) => format!("node-{colour}"),
             None if stretch.nodes.is_empty() => "stopped".to_owned(),
+            None if stretch.is_unknown() => "unknown".to_owned(),
             None => "several".to_owned(),
         };
         let room = (stretch.steps.len() * STEP - PADDING) / LETTER;
@@ -197,7 +198,7 @@ impl Picture<'_> {
                     dt { (lane.service) }
                     @for stretch in &lane.stretches {
                         dd {
-                            @if !stretch.nodes.is_empty() { "on " } (stretch.text("(promoted)")) " from " (time(stretch.steps.start.checked_sub(1)))
+                            @if !stretch.nodes.is_empty() && !stretch.is_unknown() { "on " } (stretch.text("(promoted)")) " from " (time(stretch.steps.start.checked_sub(1)))
                             " until " @if stretch.steps.end > self.entries.len() { "now" } @else { (time(stretch.steps.end.checked_sub(1))) }
                         }
                     }

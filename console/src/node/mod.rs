@@ -6,7 +6,7 @@ use axum::Router;
 use axum::extract::{Path, State};
 use axum::routing::get;
 use maud::{Markup, html};
-use pengine_control::Failure;
+use pengine_control::{Failure, ProblemKind};
 
 use crate::access::Visitor;
 use crate::app::Shared;
@@ -47,6 +47,9 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(name): 
                 @if is_resting { " It will be in standby when it comes back." }
                 " Power it on if it is off. It comes back as soon as its daemon runs: " code { "systemctl start pengined" }
             }
+        }
+        @for issue in view.verdict.problems().filter(|issue| issue.what.category() == ProblemKind::FailedFencing && issue.subject() == name) {
+            p.verdict.bad role="alert" { (issue) }
         }
         section.panel { h2 { "Resources" } (resources(&board, column)) }
         @if !failures.is_empty() { section.panel { h2 { "Failures" } (failure_table(&failures)) } }

@@ -72,8 +72,12 @@ pub(super) fn element(view: &View, board: &Board, entries: &[&[&Issue]]) -> Mark
     let problems = entries.concat();
     let outages = outages(view, board);
     let worst = problems.iter().map(|issue| Danger::of(issue)).max();
+    let starting = Vec::from_iter(view.verdict.starting().iter().map(String::as_str));
     let (danger, headline) = match worst {
         _ if !outages.is_empty() => (Danger::Outage, outages.join(" ")),
+        None | Some(Danger::Healed) if !starting.is_empty() => {
+            (Danger::Risk, with_verb(&starting, "is waiting to start.", "are waiting to start."))
+        }
         None => without_redundancy(view).unwrap_or_else(|| without_problems(board)),
         Some(Danger::Healed) => {
             let healed = Vec::from_iter(problems.iter().map(|issue| service_id(issue.subject())).collect::<BTreeSet<_>>());

@@ -141,15 +141,12 @@ mod tests {
     }
 
     fn page_of(verdict: Verdict) -> String {
+        page_with(ClusterStatus::default(), verdict)
+    }
+
+    fn page_with(status: ClusterStatus, verdict: Verdict) -> String {
         let session = Session::new(User { name: "guest".to_owned(), rights: Rights::Look }, ClusterName::default());
-        let view = View {
-            moment: 0,
-            read_at: 0,
-            status: ClusterStatus::default(),
-            verdict,
-            local_copy: None,
-            outline: Arc::new(Outline::default()),
-        };
+        let view = View { moment: 0, read_at: 0, status, verdict, local_copy: None, outline: Arc::new(Outline::default()) };
         element(&session, &view, &Board::default()).into_string()
     }
 
@@ -164,6 +161,19 @@ mod tests {
         assert!(new.contains("first-steps") && !new.contains("banner"), "{new}");
         let alone = page(IssueKind::NoQuorum { is_ignored: false });
         assert!(alone.contains("banner bad") && alone.contains("The cluster has no quorum."), "{alone}");
+    }
+
+    #[test]
+    fn resources_that_wait_to_start_are_no_sign_of_health() {
+        let text = "node a\nprimitive web Dummy\nprimitive old Dummy meta target-role=Stopped\nproperty stonith-enabled=false";
+        let cib = pengine::crm_language::parse(text).unwrap().0.to_xml().replacen("<cib ", "<cib have-quorum='1' ", 1);
+        let state = "<status><node_state id='a' uname='a' in_ccm='true' crmd='online' join='member' expected='member'/></status>";
+        let cib = pengine::Cib::parse(cib.replace("<status/>", "").replace("</cib>", &format!("{state}</cib>"))).unwrap();
+        let page = page_with(
+            crate::cluster::state(&cib).0,
+            Verdict::of(&cib, &pengine::Settings::default(), pengine::wanted::Circumstances::default()),
+        );
+        assert!(page.contains("banner notable") && page.contains(">web is waiting to start."), "{page}");
     }
 
     #[test]

@@ -13,12 +13,13 @@ use pengine::crm_language::{CommandChange, difference};
 use pengine::history::{Cause, Decision, Moment, NodeChange, Selection, Timeline, causes};
 use pengine::report::document::{NodeVerb, PlannedAction};
 use pengine::{Settings, Snapshot};
+use pengine_controller::verdict::status_of;
 use pengine_host::pacemaker::SavedInput;
 
 use crate::problem::Problem;
 use crate::problem::editable;
 pub(crate) use inputs::{READ, parse, read, saved, time_of};
-pub(crate) use places::{Nodes, Places, present};
+pub(crate) use places::{Nodes, Places, Presence, present};
 use places::{Seen, failed_service};
 
 /// What the newest inputs say.
@@ -43,6 +44,8 @@ pub(crate) struct Entry {
     pub(crate) failed: BTreeSet<String>,
     /// One of them was running, and a monitor has found it failed.
     pub(crate) has_crashed: bool,
+    /// The nodes that it wanted fenced, and whose fencing has failed.
+    pub(crate) unfenced: BTreeSet<String>,
     /// Where the services ran until then.
     pub(crate) before: Places,
 }
@@ -89,7 +92,11 @@ impl Recorded {
     fn read(input: SavedInput) -> Result<Self, Problem> {
         let cib = parse(read(&input)?)?;
         let settings = Settings { now: time_of(&input, &cib), ..Settings::default() };
-        Ok(Self { moment: Moment::of(&cib, &settings), seen: Seen::of(&Snapshot::read(&cib, &settings).status()), input })
+        Ok(Self {
+            moment: Moment::of(&cib, &settings),
+            seen: Seen::of(&status_of(&cib, &Snapshot::read(&cib, &settings).status())),
+            input,
+        })
     }
 
     /// How the configuration differs from that of an earlier input. `None` if it doesn't, or if a file is gone by now.
@@ -126,14 +133,14 @@ impl Past {
         // The first one only shows what has changed afterwards.
         let entries = recorded.iter().zip(recorded.iter().enumerate().skip(1)).filter_map(|(earlier, (at, now))| {
             let decision = timeline.news(at, Selection::default(), |at| read(&recorded.get(at)?.input).ok())?;
-            Some(Entry::of(decision, earlier, now))
+            Some(Entry::of(decision, earlier, now, recorded.get(at + 1)))
         });
         Self { saved: recorded.len(), damaged, entries: entries.collect() }
     }
 }
 
 impl Entry {
-    fn of(decision: Decision, earlier: &Recorded, now: &Recorded) -> Self {
+    fn of(decision: Decision, earlier: &Recorded, now: &Recorded, next: Option<&Recorded>) -> Self {
         let causes = causes(Some(&earlier.moment), &now.moment, now.changes_since(earlier).unwrap_or_default());
         let failed: BTreeSet<String> = causes
             .iter()
@@ -167,6 +174,8 @@ impl Entry {
             }
             .to_owned()
         });
+        let is_due = |node: &&String| decision.changes().any(|change| is_fencing(&change.action) && change.is_about_node(node));
+        let unfenced = next.into_iter().flat_map(|next| next.moment.unfenced()).filter(is_due).cloned().collect();
         let has_crashed = causes.iter().any(|cause| matches!(cause, Cause::Failure { operation } if operation.interval_ms > 0));
         Self {
             decision,
@@ -174,6 +183,7 @@ impl Entry {
             headline,
             failed,
             has_crashed,
+            unfenced,
             before: now.seen.since(&earlier.seen, &earlier.moment.changes, &causes),
         }
     }

@@ -3,25 +3,53 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::history::{Cause, NodeChange, PlannedChange};
-use pengine::report::document::{self, FailedAction, PlannedAction, Role};
-use pengine_control::ClusterStatus;
+use pengine::report::document::{FailedAction, PlannedAction, Role};
+use pengine_control::{ClusterStatus, ResourceStatus};
 
 use crate::links::service_id;
 
-/// The nodes of a service, each with whether it is promoted there.
-pub(crate) type Nodes = BTreeMap<String, bool>;
+/// What a service does on a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Presence {
+    Running,
+    Promoted,
+    /// The node is lost and not fenced.
+    Unknown,
+}
+
+impl Presence {
+    fn known(is_promoted: bool) -> Self {
+        if is_promoted { Self::Promoted } else { Self::Running }
+    }
+}
+
+/// The nodes of a service.
+pub(crate) type Nodes = BTreeMap<String, Presence>;
 /// The nodes of each primitive. One that is stopped has none.
 pub(crate) type Places = BTreeMap<String, Nodes>;
 
 /// Where services run now.
 pub(crate) fn present(status: &ClusterStatus) -> Places {
-    let online: BTreeSet<&String> = status.nodes.iter().filter(|node| node.online).map(|node| &node.name).collect();
+    let online = online_nodes(status);
+    places(status, |resource, node| match status.is_unknown(resource) {
+        true => Some(Presence::Unknown),
+        false => (!resource.failed && online.contains(node)).then(|| last_known(resource)),
+    })
+}
+
+fn online_nodes(status: &ClusterStatus) -> BTreeSet<String> {
+    status.nodes.iter().filter(|node| node.online).map(|node| node.name.clone()).collect()
+}
+
+fn last_known(resource: &ResourceStatus) -> Presence {
+    Presence::known(resource.role == Role::Promoted.as_str())
+}
+
+fn places(status: &ClusterStatus, presence: impl Fn(&ResourceStatus, &str) -> Option<Presence>) -> Places {
     let mut places = Places::new();
     for resource in &status.resources {
-        let runs = !resource.failed && resource.role != Role::Stopped.as_str();
-        let node = resource.node.clone().filter(|node| runs && online.contains(node));
-        let nodes = places.entry(service_id(&resource.id).to_owned()).or_default();
-        nodes.extend(node.map(|node| (node, resource.role == Role::Promoted.as_str())));
+        let place = resource.node.as_ref().and_then(|node| Some((node.clone(), presence(resource, node)?)));
+        places.entry(service_id(&resource.id).to_owned()).or_default().extend(place);
     }
     places
 }
@@ -35,7 +63,10 @@ pub(super) fn failed_service(failure: &FailedAction) -> &str {
 /// What one input shows. That is the state before its decision.
 #[derive(Debug)]
 pub(super) struct Seen {
+    /// The last that was known, also of lost nodes and failed services.
     places: Places,
+    /// The services on nodes that are lost and not fenced.
+    unknown: Places,
     online: BTreeSet<String>,
     unmanaged: BTreeSet<String>,
     /// The unmanaged services that were left running on a node which has not reported since, each with that node.
@@ -43,24 +74,19 @@ pub(super) struct Seen {
 }
 
 impl Seen {
-    pub(super) fn of(status: &document::ClusterStatus) -> Self {
+    pub(super) fn of(status: &ClusterStatus) -> Self {
         // The cluster takes a service for active where its start has failed, but it never ran there.
-        let starts = status.failed_actions.iter().flatten().filter(|failure| failure.operation == "start");
+        let starts = status.failures.iter().filter(|failure| failure.operation == "start");
         let failed_starts: BTreeSet<(&str, &str)> =
-            starts.map(|failure| (failed_service(failure), failure.node.as_str())).collect();
-        let mut places = Places::new();
-        for primitive in status.primitives() {
-            let service = service_id(&primitive.name);
-            let nodes =
-                primitive.nodes.iter().filter(|node| !(primitive.failed && failed_starts.contains(&(service, &node.name))));
-            let nodes = nodes.map(|node| (node.name.clone(), primitive.role == Role::Promoted));
-            places.entry(service.to_owned()).or_default().extend(nodes);
-        }
-        let unmanaged = status.primitives().into_iter().filter(|primitive| !primitive.managed);
+            starts.map(|failure| (service_id(&failure.resource), &*failure.node)).collect();
+        let never_ran =
+            |resource: &ResourceStatus, node: &str| resource.failed && failed_starts.contains(&(service_id(&resource.id), node));
+        let unmanaged = status.resources.iter().filter(|resource| !resource.managed);
         Self {
-            places,
-            online: status.nodes.iter().filter(|node| node.online).map(|node| node.name.clone()).collect(),
-            unmanaged: unmanaged.map(|primitive| service_id(&primitive.name).to_owned()).collect(),
+            places: places(status, |resource, node| (!never_ran(resource, node)).then(|| last_known(resource))),
+            unknown: places(status, |resource, _| status.is_unknown(resource).then_some(Presence::Unknown)),
+            online: online_nodes(status),
+            unmanaged: unmanaged.map(|resource| service_id(&resource.id).to_owned()).collect(),
             unseen: BTreeSet::new(),
         }
     }
@@ -95,10 +121,15 @@ impl Seen {
         if !erased.is_empty() {
             for (service, planned) in earlier.after(plan) {
                 let Some(nodes) = places.get_mut(&service) else { continue };
-                for (node, is_promoted) in planned.into_iter().filter(|(node, _)| erased.contains(node)) {
-                    nodes.entry(node).or_insert(is_promoted);
+                for (node, presence) in planned.into_iter().filter(|(node, _)| erased.contains(node)) {
+                    nodes.entry(node).or_insert(presence);
                 }
             }
+        }
+        // A fencing at the end of this time doesn't tell what ran before it.
+        for (service, nodes) in &mut places {
+            let is_taken_over = !nodes.is_empty() && self.unknown.get(service).is_none_or(Nodes::is_empty);
+            nodes.extend(earlier.unknown.get(service).filter(|_| !is_taken_over).cloned().unwrap_or_default());
         }
         // Nobody knows whether these were running.
         for (service, _) in earlier.unseen.intersection(&self.unseen) {
@@ -127,7 +158,7 @@ impl Seen {
         for action in actions().filter(|action| action.next_role != Role::Stopped) {
             let node = action.destination.as_ref().or(action.origin.as_ref());
             if let Some((nodes, node)) = places.get_mut(service_id(&action.resource)).zip(node) {
-                nodes.insert(node.clone(), action.next_role == Role::Promoted);
+                nodes.insert(node.clone(), Presence::known(action.next_role == Role::Promoted));
             }
         }
         places
@@ -145,9 +176,10 @@ mod tests {
             let seen = |is_online: bool| Seen {
                 places: [(
                     "web".to_owned(),
-                    (is_online || keeps_records).then(|| ("bob".to_owned(), false)).into_iter().collect(),
+                    (is_online || keeps_records).then(|| ("bob".to_owned(), Presence::Running)).into_iter().collect(),
                 )]
                 .into(),
+                unknown: Places::new(),
                 online: is_online.then(|| "bob".to_owned()).into_iter().collect(),
                 unmanaged: (!is_managed).then(|| "web".to_owned()).into_iter().collect(),
                 unseen: BTreeSet::new(),

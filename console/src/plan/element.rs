@@ -7,7 +7,7 @@ use pengine::base_name;
 use pengine::report::document::Role;
 use pengine::report::web;
 use pengine_control::Forecast;
-use pengine_controller::core::{kill_warnings, miss_heading, repair_warnings};
+use pengine_controller::forecast::{kill_warnings, miss_heading, repair_warnings};
 
 use super::downtime::Downtime;
 use super::rows::{Kind, Row, rows, with_switches};

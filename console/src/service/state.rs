@@ -5,7 +5,7 @@ use pengine::cib::ElementRef;
 use pengine::record::Parts;
 
 use crate::cluster::{Outage, View};
-use crate::overview::{Board, Service};
+use crate::overview::{Board, Condition, Service};
 
 /// So many nodes are named. More are counted.
 const NAMED: usize = 2;
@@ -66,11 +66,13 @@ impl<'b> Standing<'b> {
             active if active < parts.len() => State::Partly,
             _ => State::Running,
         };
+        let is_meant = |column: &usize| state != State::Unknown || board.nodes[*column].condition == Condition::Unclean;
         let mut columns: Vec<usize> = parts
             .iter()
             .filter(|part| own.is_located_by(&part.id))
             .flat_map(|part| &part.places)
             .map(|(column, _)| *column)
+            .filter(is_meant)
             .collect();
         columns.sort_unstable();
         columns.dedup();

@@ -26,11 +26,14 @@ fn programs() -> PathBuf {
     folder.to_owned()
 }
 
-fn shell(cluster: &Cluster, commands: &str) -> String {
+pub fn shell(cluster: &Cluster, commands: &str) -> String {
+    shell_at(&cluster.folder().join("socket"), commands)
+}
+
+pub fn shell_at(socket: &Path, commands: &str) -> String {
     let path = format!("{}:{}", programs().display(), std::env::var("PATH").unwrap());
     let mut shell = Command::new("sh");
-    let output =
-        shell.args(["-ec", commands]).env("PATH", path).env("PENGINE_SOCKET", cluster.folder().join("socket")).output().unwrap();
+    let output = shell.args(["-ec", commands]).env("PATH", path).env("PENGINE_SOCKET", socket).output().unwrap();
     assert!(output.status.success(), "{commands}\n{output:?}");
     String::from_utf8(output.stdout).unwrap()
 }

@@ -176,3 +176,10 @@ fn of_a_thousand_services_those_that_changed_come_first() {
         },
     );
 }
+
+#[test]
+fn the_program_shows_the_history_of_a_practice_cluster() {
+    let cluster = super::cluster::Cluster::new(CONFIGURATION);
+    let text = super::forms::shell(&cluster, "pengine node standby alice --wait >/dev/null 2>&1; pengine history 2>&1");
+    assert!(text.contains("standby") && !text.contains("warning"), "{text}");
+}

@@ -33,6 +33,12 @@ impl Practice {
         Self { console: Console::start_program(folder.path(), command), daemon, folder }
     }
 
+    /// The socket of its cluster.
+    fn socket(&self) -> std::path::PathBuf {
+        let mut entries = std::fs::read_dir(self.folder.path()).unwrap().map(|entry| entry.unwrap().path());
+        entries.find(|path| path.is_dir()).unwrap().join("practice")
+    }
+
     pub async fn open(&self, page: &Page, path: &str) {
         page.open(&format!("http://{}{path}", self.console.address)).await;
     }
@@ -165,6 +171,46 @@ fn a_failure_that_has_healed_is_no_alarm() {
             page.press("Crash it once").await;
             page.has("//*[@class='banner calm'][contains(., 'mail failed earlier and is running again.')]").await;
             assert_eq!(page.count("//main//*[contains(@class, 'bad')][not(contains(@class, 'badge'))][not(@hidden)]").await, 0);
+        },
+    );
+}
+
+#[test]
+fn a_cleanup_leaves_a_recovery_in_the_history() {
+    with_browser(
+        || Practice::new(None),
+        async |page, practice| {
+            practice.enter(page).await;
+            page.press("Break something").await;
+            page.follow("//option[.='mail on carol']").await;
+            page.press("Crash it once").await;
+            page.shows("mail failed earlier and is running again.").await;
+            page.press("Break something").await;
+            super::forms::shell_at(&practice.socket(), "pengine resource cleanup mail --wait");
+            page.press("History").await;
+            page.has("//ol[@class='history']/li//summary[contains(., 'mail failed on carol')][contains(., 'ecover mail')]").await;
+            assert_eq!(page.count("//summary[contains(., ' failed on ')][contains(., 'Nothing was started')]").await, 0);
+            assert_eq!(page.count("//ol[@class='history']/li[contains(., 'outcome unknown')]").await, 0);
+        },
+    );
+}
+
+#[test]
+fn what_ran_on_an_unfenced_node_is_unknown_on_all_pages() {
+    let text = "node a\nnode b\nnode c\nprimitive power stonith:fence_ipmilan params practice-fails=reboot pcmk_host_list=\"a b c\"\n\
+                primitive web ocf:heartbeat:nginx op monitor interval=10s\nlocation home web 100: c\n";
+    with_browser(
+        || Practice::new(Some(text)),
+        async |page, practice| {
+            practice.enter(page).await;
+            page.has(&running("web", "c")).await;
+            press_for(page, "Cut the power: c").await;
+            page.shows("c has to be fenced, and").await;
+            practice.open(page, "/node/c").await;
+            page.has("//*[@role='alert'][contains(., 'fenc')]").await;
+            page.press("History").await;
+            page.has("//dt[.='web']/following-sibling::dd[starts-with(., 'unknown on c')][contains(., 'until now')]").await;
+            page.has("//summary[contains(., 'c was lost')][contains(., 'Fencing c has failed')]").await;
         },
     );
 }

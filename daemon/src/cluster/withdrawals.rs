@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use pengine_control::{Refusal, Version};
+use pengine_controller::rejection::Rejection;
 
 use super::NodeId;
 use crate::core::{Answer, CoreOutput};
@@ -22,8 +23,7 @@ impl Withdrawals {
 
     /// Returns an effect, unless it is a refusal that has to wait.
     pub(super) fn pass(&mut self, effect: CoreOutput) -> Option<CoreOutput> {
-        let is_refusal =
-            matches!(&effect, CoreOutput::Answer(_, answer) if matches!(**answer, Answer::Refused(Refusal::NotSaved { .. })));
+        let is_refusal = matches!(&effect, CoreOutput::Answer(_, answer) if matches!(**answer, Answer::Refused(Rejection::General(Refusal::NotSaved { .. }))));
         if !is_refusal || self.missing.is_empty() {
             return Some(effect);
         }

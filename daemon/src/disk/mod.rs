@@ -17,7 +17,6 @@ mod previous_mode;
 mod released_state;
 mod runtime_file;
 mod runtime_writer;
-#[cfg(any(test, feature = "corosync"))]
 pub(crate) mod shared_inputs;
 mod store;
 mod term_record;

@@ -3,6 +3,7 @@
 mod access;
 mod connection;
 mod lines;
+mod only_archive;
 mod pacemaker;
 mod places;
 mod sender;
@@ -91,6 +92,12 @@ impl Server {
     #[must_use]
     pub fn with_store(self, folder: PathBuf) -> Self {
         Self { store: Some(folder), ..self }
+    }
+
+    /// Lets clients read the inputs in this folder as those of the whole cluster. `node` is the one that answers.
+    #[must_use]
+    pub fn with_only_archive(self, node: String, folder: PathBuf) -> Self {
+        self.with_inputs(Some(Arc::new(only_archive::OnlyArchive { node, folder })))
     }
 
     /// Lets clients read the saved inputs of the other nodes.

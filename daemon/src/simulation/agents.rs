@@ -1,7 +1,8 @@
 //! Resource agents, the services that they run, and their faults.
 //!
 //! An agent first calls its tools, one after the other, and waits for each answer. Then it works for a while. Every agent can
-//! promote, notify and migrate. It can reload the parameter `level`, and needs a restart for `path`. These agents call tools:
+//! promote, notify and migrate. It can reload the parameter `level`, and needs a restart for `path`. A service with the parameter `ip`
+//! is known by that address. These agents call tools:
 //!
 //! | agent | tools |
 //! |---|---|
@@ -54,6 +55,8 @@ pub enum Fault {
     Lies,
     /// It does its work, and reports a failure.
     Denies,
+    /// It does its work, and nobody hears of that.
+    Unheard,
 }
 
 /// The faults, by resource, action and node. None is any node.
@@ -219,7 +222,8 @@ impl World {
 
     pub(super) fn begin_call(&mut self, node: u32, call: AgentCall) {
         let (id, times_out_at) = (call.id, self.now + u64::from(call.timeout_ms));
-        if self.executor(node).described.insert(call.agent.name.clone()) {
+        // The tests of a standalone daemon describe their agents themselves.
+        if !self.site.is_standalone && self.executor(node).described.insert(call.agent.name.clone()) {
             let metadata = super::devices::metadata(&call.agent).unwrap_or_else(metadata);
             self.post(node, NodeEvent::MetadataRead(call.agent.clone(), metadata));
         }
@@ -359,7 +363,8 @@ impl World {
         let take = |executor: &mut Executor| executor.running.extract_if(.., |_, running| running.call == place).next();
         if let Some((id, running)) = self.daemon_mut(node).and_then(|daemon| take(&mut daemon.executor)) {
             let result = self.end_call(node, id, running);
-            return self.post(node, NodeEvent::CallEnded(id, result));
+            let is_heard = self.fault_of(&self.all_calls[place]) != Some(Fault::Unheard);
+            return is_heard.then_some(NodeEvent::CallEnded(id, result)).into_iter().for_each(|event| self.post(node, event));
         }
         let (id, running) = take(&mut self.machine_mut(node).orphans).unwrap();
         let sender = running.sender;
@@ -379,6 +384,9 @@ impl World {
                 let result = self.use_connection(&connection);
                 (result.end, (result.exit_status, result.output))
             }
+            (Stage::Working(_), None) if self.missing_agents.contains(&self.all_calls[call].agent) => {
+                (CallEnd::NotInstalled, (5, String::new()))
+            }
             (Stage::Working(end), None) if end <= now => (CallEnd::Exited, self.act(call)),
             (Stage::Dying(_), _) => (CallEnd::Cancelled, (1, String::new())),
             (_, connection) => {
@@ -389,7 +397,10 @@ impl World {
         self.all_calls[call].ended = Some(Ended { at_ms: now, how, status });
         self.record(node, Event::Ended(call));
         let exec_ms = now - self.all_calls[call].began_ms;
-        let result = CallResult { end: how, exit_status: status, reason: String::new(), output, exec_ms, queue_ms: 0 };
+        let Call { resource, action, .. } = &self.all_calls[call];
+        let reason =
+            self.reasons.get(&(resource.clone(), action.clone())).filter(|_| how == CallEnd::Exited).cloned().unwrap_or_default();
+        let result = CallResult { end: how, exit_status: status, reason, output, exec_ms, queue_ms: 0 };
         if self.has_keeper(node, id) {
             self.machine_mut(node).orphans.recorded.insert(id, result.clone());
         }
@@ -437,7 +448,7 @@ impl World {
     }
 
     fn use_service(&mut self, call: &Call) -> i32 {
-        let (node, resource) = (call.node, call.resource.as_str());
+        let (node, resource) = (call.node, call.service());
         match (call.action.as_str(), self.role(node, resource)) {
             ("start", _) if self.machine(node).is_cut_off => return 1,
             ("start", None) | ("demote", Some(_)) => self.set_role(call, node, Role::Started),
@@ -460,7 +471,7 @@ impl World {
     }
 
     fn set_role(&mut self, call: &Call, node: u32, role: Role) {
-        let resource = &call.resource;
+        let resource = call.service();
         let (others, state) = match role {
             Role::Promoted if call.parameter("CRM_meta_promoted_max").is_none_or(|most| most == "1") => {
                 (self.promoted(resource), "promoted")
@@ -477,7 +488,7 @@ impl World {
         if let Some(other) = others.into_iter().find(|&other| other != node && !is_allowed && !is_back_unseen(other)) {
             panic!("NODE-1: {resource} is {state} on n{other} and on n{node}");
         }
-        self.machine_mut(node).services.insert(resource.clone(), role);
+        self.machine_mut(node).services.insert(resource.to_owned(), role);
     }
 }
 

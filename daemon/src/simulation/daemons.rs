@@ -11,13 +11,17 @@ use super::agents::Executor;
 use super::chance::Span;
 use super::corosync::{Group, Heard, Sent, is_heartbeat};
 use super::disk::Write;
+use super::program::Program;
 use super::remotes::Link;
 use super::site::{Quorum, Site, name, node_id};
 use super::trace::Event;
 use super::world::World;
 use crate::cluster::{ClusterNode, Lineage};
-use crate::core::{Banishment, ChannelEvent, CorosyncState, NodeList, Now, ProcessExit, RequestId, Settings};
+use crate::core::{
+    Banishment, ChannelEvent, CorosyncState, Member, Membership, NodeList, Now, ProcessExit, RequestId, Settings, TransitionInput,
+};
 use crate::node::{Node as _, NodeEffect, NodeEvent, Reliability};
+use crate::standalone::StandaloneNode;
 use crate::term::{Term, View};
 
 /// After how many milliseconds systemd restarts a daemon that has failed.
@@ -36,7 +40,7 @@ enum Input {
 /// A daemon that runs.
 #[derive(Debug, Clone)]
 pub struct Daemon {
-    pub node: ClusterNode,
+    pub node: Program,
     /// No other run of any daemon has this number.
     pub run: u64,
     /// The terms that it was in.
@@ -48,6 +52,8 @@ pub struct Daemon {
     /// Its channels to remote nodes.
     pub(super) links: BTreeMap<u32, Link>,
     pub(super) is_asked_to_leave: bool,
+    /// The inputs of decisions that its last event has led to.
+    pub(super) inputs: Vec<TransitionInput>,
     inbox: VecDeque<Input>,
     /// What is left to do for the last input.
     effects: VecDeque<NodeEffect>,
@@ -103,7 +109,7 @@ impl World {
 
     /// A node's own copy of the document.
     pub fn document(&self, node: u32) -> &Cib {
-        self.daemon(node).unwrap().node.replica().document().cib()
+        self.daemon(node).unwrap().node.clustered().unwrap().replica().document().cib()
     }
 
     /// The time in seconds since the epoch.
@@ -124,14 +130,30 @@ impl World {
         self.last_number += 1;
         let (run, machine) = (self.last_number, self.machine(node));
         let run_id = format!("run-{run}");
-        let settings =
-            Settings { node: name(node), node_id: node_id(node).to_string(), node_limit: 0, run_id, has_cluster: true };
+        let settings = Settings {
+            node: name(node),
+            node_id: node_id(node).to_string(),
+            node_limit: 0,
+            run_id,
+            has_cluster: !self.site.is_standalone,
+        };
         let cib = Cib::parse(machine.disk.configuration.clone()).unwrap();
-        let mut state = ClusterNode::new(settings, node_id(node), &cib, machine.disk.last_term, self.clock(node)).unwrap();
-        state.set_origin(Lineage::of_saved(&machine.disk.configuration), machine.power_losses.to_string());
+        let (mut state, first_input) = if self.site.is_standalone {
+            let members = vec![Member { name: settings.node.clone(), id: settings.node_id.clone() }];
+            let mut state = StandaloneNode::new(settings, &cib, self.clock(node)).unwrap();
+            state.restore_attributes(machine.disk.attributes.clone());
+            (
+                Program::Standalone(Box::new(state)),
+                Input::Event(NodeEvent::MembershipChanged(Membership { members, quorum: true })),
+            )
+        } else {
+            let mut state = ClusterNode::new(settings, node_id(node), &cib, machine.disk.last_term, self.clock(node)).unwrap();
+            state.set_origin(Lineage::of_saved(&machine.disk.configuration), machine.power_losses.to_string());
+            machine.start_state.into_iter().for_each(|start_state| state.set_start_state(start_state));
+            (Program::Clustered(Box::new(state)), Input::Corosync(self.corosync_state(&self.corosync.members(node))))
+        };
         state.restore_instances(machine.disk.instances.values().cloned().collect());
         state.restore_tickets(machine.disk.tickets.clone());
-        machine.start_state.into_iter().for_each(|start_state| state.set_start_state(start_state));
         self.site.watchdog_ms.into_iter().for_each(|watchdog_ms| state.set_watchdog_timeout(watchdog_ms));
         machine.reviewed_memo().into_iter().for_each(|memo| state.restore_memo(memo));
         let daemon = Daemon {
@@ -143,8 +165,9 @@ impl World {
             replies: BTreeMap::new(),
             links: BTreeMap::new(),
             is_asked_to_leave: false,
+            inputs: Vec::new(),
             effects: VecDeque::new(),
-            inbox: [Input::Corosync(self.corosync_state(&self.corosync.members(node)))].into(),
+            inbox: [first_input].into(),
             has_quorum: None,
             wakes_at: 0,
             ticks_at: None,
@@ -153,7 +176,9 @@ impl World {
         self.machine_mut(node).resets_at = self.site.watchdog_ms.map(|watchdog_ms| self.now + watchdog_ms);
         self.machine_mut(node).daemon = Some(daemon);
         self.record(node, Event::DaemonStarted);
-        self.corosync.send(self.now, node, Sent::Join(run), self.chance.as_mut());
+        if !self.site.is_standalone {
+            self.corosync.send(self.now, node, Sent::Join(run), self.chance.as_mut());
+        }
     }
 
     /// Asks a daemon to leave, as SIGTERM does. Its corosync goes on, and [`World::boot`] starts the next daemon.
@@ -301,7 +326,9 @@ impl World {
         // As in the event loop, inputs come before timers.
         let event = match daemon.inbox.pop_front() {
             Some(Input::Corosync(state)) => {
-                daemon.node.set_corosync(state);
+                if let Program::Clustered(node) = &mut daemon.node {
+                    node.set_corosync(state);
+                }
                 Some(NodeEvent::NodeListChanged(node_list(site)))
             }
             Some(Input::Event(event)) => Some(event),
@@ -316,10 +343,13 @@ impl World {
             None => daemon.ticks_at.is_some_and(|due| due <= now).then_some(NodeEvent::Tick),
         };
         let is_message = matches!(&event, Some(NodeEvent::MessagePart(_, part)) if !is_heartbeat(part));
-        daemon.effects.extend(event.into_iter().flat_map(|event| daemon.node.step(clock, event).effects));
+        if let Some(step) = event.map(|event| daemon.node.step(clock, event)) {
+            daemon.effects.extend(step.effects);
+            daemon.inputs = step.inputs;
+        }
         daemon.ticks_at = daemon.node.deadline().map(|due| due.saturating_sub(skew_ms(node)));
         let memo = daemon.node.take_memo();
-        if let Some((term, position)) = daemon.node.term().zip(daemon.node.replica().position()) {
+        if let Some((term, position)) = daemon.node.clustered().and_then(|node| node.term().zip(node.replica().position())) {
             daemon.terms.insert(term);
             machine.terms.insert(term);
             // A daemon that aborts leaves its work unfinished.
@@ -332,11 +362,10 @@ impl World {
 
     /// After the same messages all nodes must have the same document and the same shared state.
     fn compare_document(&mut self, node: u32, term: Term, position: u64) {
-        // Writing the documents of a large cluster would take most of a test's time.
-        if self.site.nodes > 7 {
+        if !self.compares_documents {
             return;
         }
-        let replica = self.daemon(node).unwrap().node.replica();
+        let replica = self.daemon(node).unwrap().node.clustered().unwrap().replica();
         let (xml, shared) = (replica.document().cib().to_xml(), replica.shared());
         if let Some(known) = self.documents.get(&(term, position)) {
             assert!(known.0 == xml, "n{node} has another document at {position} of {term:?}:\n{xml}\nand not\n{}", known.0);
@@ -368,7 +397,8 @@ impl World {
             NodeEffect::Abort => self.exit(node, false),
             NodeEffect::KeepInstance(change) => self.write(node, Write::Instance(change)),
             NodeEffect::KeepAside { version, .. } => self.record(node, Event::Note(format!("keeps {version} aside"))),
-            NodeEffect::Archive { .. } | NodeEffect::Alert(_) | NodeEffect::KeepAttributes(_) => {}
+            NodeEffect::KeepAttributes(attributes) => self.machine_mut(node).disk.attributes = attributes,
+            NodeEffect::Archive { .. } | NodeEffect::Alert(_) => {}
         }
     }
 

@@ -6,7 +6,7 @@ use pengine_control::Version;
 
 use super::chance::{Chance, Span};
 use super::world::World;
-use crate::core::Tickets;
+use crate::core::{Attributes, Tickets};
 use crate::disk::{NewestGeneration, TermRecord};
 use crate::node::NodeEvent;
 use crate::term::LastTerm;
@@ -41,6 +41,8 @@ pub struct Disk {
     pub tickets: Tickets,
     /// What daemons keep of started instances until a reboot.
     pub instances: BTreeMap<String, StartedInstance>,
+    /// What a standalone daemon keeps of its attributes until a reboot.
+    pub attributes: Attributes,
     /// No configuration can be written.
     pub is_full: bool,
     /// The configuration before the newest one.
@@ -82,6 +84,7 @@ impl Disk {
             (self.configuration, self.last_term, self.tickets) = files;
         }
         self.instances.clear();
+        self.attributes = Attributes::default();
         self.forget_daemon();
     }
 
@@ -109,7 +112,7 @@ impl Disk {
 
     /// Ends the oldest write, and returns what the daemon learns. A full disk may still have room for the small record of a term.
     fn finish(&mut self, chance: &mut dyn Chance) -> Option<NodeEvent> {
-        let Self { configuration, last_term, tickets, instances, is_full, earlier, newest, record, writing, synced } = self;
+        let Self { configuration, last_term, tickets, instances, is_full, earlier, newest, record, writing, synced, .. } = self;
         let write = writing.pop_front()?.1;
         // All lasting files are in one folder, and each write syncs that.
         synced.take_if(|_| !*is_full && !matches!(write, Write::Instance(_)));

@@ -20,6 +20,7 @@
 //! | `agents` | the agents that a configuration can name, their faults, and where services are active |
 //! | `devices` | the fence devices that a configuration can name |
 //! | `tools` | requests of people and tools |
+//! | `standalone` | a world of one daemon without corosync, and its tests |
 //! | `trace` | what has happened; a test that fails prints it |
 //!
 //! Each world fails its test if a service is active or promoted twice, if two operations of a resource overlap, or if the
@@ -29,16 +30,19 @@
 mod agents;
 mod chance;
 mod corosync;
+mod costs;
 mod daemons;
 mod devices;
 mod disk;
 mod forecasts;
 mod judge;
 mod lives;
+mod program;
 mod recovery;
 mod remotes;
 mod scenarios;
 mod site;
+mod standalone;
 mod steps;
 mod sweep;
 mod tools;

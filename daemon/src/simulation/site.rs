@@ -36,13 +36,24 @@ pub struct Site {
     pub seed: Option<u64>,
     /// The machines of [`remotes`](super::remotes) exist.
     pub has_remotes: bool,
+    /// The only daemon runs without corosync.
+    pub is_standalone: bool,
 }
 
 impl Site {
     /// So many nodes with corosync's defaults.
     pub fn of(nodes: u32) -> Self {
         let quorum = if nodes == 2 { Quorum::TwoNode } else { Quorum::Majority };
-        Self { nodes, token_ms: 3_000, quorum, watchdog_ms: None, boot_ms: Some(15_000), seed: None, has_remotes: false }
+        Self {
+            nodes,
+            token_ms: 3_000,
+            quorum,
+            watchdog_ms: None,
+            boot_ms: Some(15_000),
+            seed: None,
+            has_remotes: false,
+            is_standalone: false,
+        }
     }
 
     pub fn consensus_ms(&self) -> u64 {

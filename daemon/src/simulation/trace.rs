@@ -73,6 +73,11 @@ impl Call {
         self.parameters.get(name).map(String::as_str)
     }
 
+    /// What it acts on. The agent of an address knows only the address in its parameters.
+    pub fn service(&self) -> &str {
+        self.parameter("ip").unwrap_or(&self.resource)
+    }
+
     /// The node that a device is to fence or unfence.
     pub fn target(&self) -> Option<u32> {
         let is_fencing = self.is_of_device && matches!(self.action.as_str(), "off" | "reboot" | "on");

@@ -60,6 +60,12 @@ pub struct World {
     pub corosync: Corosync,
     /// A service may be active or promoted twice, because the scenario does something that the rules don't protect from.
     pub allows_twice: bool,
+    /// The nodes' documents are compared after each message. In a large cluster that would take most of a test's time.
+    pub compares_documents: bool,
+    /// The agents that are not installed.
+    pub missing_agents: BTreeSet<String>,
+    /// The exit reasons of failing agents, by resource and action.
+    pub reasons: BTreeMap<(String, String), String>,
     /// The first line of the trace.
     pub title: String,
     pub(super) judge: Option<Judge>,
@@ -85,6 +91,9 @@ impl World {
             all_calls: Vec::new(),
             corosync: Corosync::new(site),
             allows_twice: false,
+            compares_documents: site.nodes <= 7,
+            missing_agents: BTreeSet::new(),
+            reasons: BTreeMap::new(),
             title: format!("{site:?}"),
             judge: None,
             chance: Box::new(Random::new(site.seed)),

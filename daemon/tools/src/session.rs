@@ -10,6 +10,7 @@ use pengine_control::{
     Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, StepKind, TransitionState, exit_status,
 };
 use pengine_controller::compat::RequestDetails;
+use pengine_controller::rejection::Rejection;
 
 /// How long to wait before looking again.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -105,6 +106,12 @@ impl ToolError {
     /// There is a difference, which is no error. The output shows it.
     pub(super) fn differs(out: String) -> Self {
         Self { out, ..Self::new(exit_status::FAILED, "") }
+    }
+}
+
+impl From<Rejection> for ToolError {
+    fn from(rejection: Rejection) -> Self {
+        Refusal::from(rejection).into()
     }
 }
 

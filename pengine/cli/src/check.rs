@@ -13,7 +13,7 @@ use pengine::simulate::EffectiveTime;
 use super::answer::{Format, write};
 use super::input::InputArgs;
 use super::language_errors::lines_around;
-use super::output::{print_message, wants_colour};
+use super::output::{print_note, print_remark, wants_colour};
 use super::pasted::{is_lone_configuration, whole_cib};
 use super::socket::SocketArg;
 use super::{CommandError, real_now, status};
@@ -87,8 +87,8 @@ fn note_unmonitored(resources: &BTreeSet<String>, most: usize) {
     let more = (resources.len() > most).then(|| format!("and {} more", resources.len() - most));
     let names: Vec<String> = resources.iter().take(most).cloned().chain(more).collect();
     if !names.is_empty() {
-        print_message(&format!(
-            "note: there is no recurring monitor for {}, so the cluster would not notice a failure; add one, such as 'op monitor interval=30s'",
+        print_note(format!(
+            "there is no recurring monitor for {}, so the cluster would not notice a failure; add one, such as 'op monitor interval=30s'",
             names.join(", ")
         ));
     }
@@ -106,7 +106,7 @@ fn explanation(name: &str) -> Result<String, CommandError> {
 }
 
 /// Returns the word that a finding begins with.
-pub(super) fn severity_name(severity: Severity) -> &'static str {
+fn severity_name(severity: Severity) -> &'static str {
     match severity {
         Severity::Error => "error",
         Severity::Warning => "warning",
@@ -157,4 +157,15 @@ fn render(renderer: &Renderer, text: &SourceText<'_>, name: &str, finding: &Find
         group = group.element(snippet(place, AnnotationKind::Context, Some(label)));
     }
     renderer.render(&[group])
+}
+
+/// Names the element of a finding. The number of a node would tell nothing.
+pub(super) fn place(finding: &Finding) -> String {
+    let id = finding.id.as_ref().filter(|id| !id.bytes().all(|letter| letter.is_ascii_digit()));
+    id.map(|id| format!(" (in '{id}')")).unwrap_or_default()
+}
+
+/// Prints a finding in one line, for users who don't see the XML.
+pub(super) fn print_finding(finding: &Finding) {
+    print_remark(finding.severity, Some(finding.code.name()), format_args!("{}{}", finding.message, place(finding)));
 }

@@ -13,7 +13,7 @@ use pengine_host::files::ReadError;
 use pengine_host::pacemaker::Report;
 use pengine_host::time_zone::with_assumed_zone;
 
-use super::output::print_message;
+use super::output::{print_note, print_warning};
 use super::pasted::{ForeignText, is_lone_configuration, tidy, whole_cib};
 use super::socket::SocketArg;
 use super::{CommandError, language_errors, running_cluster, status};
@@ -146,7 +146,7 @@ impl Source {
     /// their nodes count as online.
     pub(super) fn parse(&self, text: impl Into<String>) -> Result<Cib, CommandError> {
         let hint =
-            || print_message(&format!("{} names no nodes, so nothing can run; add lines such as 'node alice'", self.name()));
+            || print_warning(format!("{} names no nodes, so nothing can run; add lines such as 'node alice'", self.name()));
         self.parse_or_hint(text.into(), hint)
     }
 
@@ -202,7 +202,7 @@ impl Source {
         let text = match self {
             Self::StandardInput => {
                 if io::stdin().is_terminal() {
-                    print_message("reading from this terminal; end the text with Ctrl-D");
+                    print_note("reading from this terminal; end the text with Ctrl-D");
                 }
                 pengine_host::files::read_stream(io::stdin().lock())
             }

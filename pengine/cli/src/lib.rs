@@ -190,7 +190,7 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
     match result {
         Ok(status) => status,
         Err(CommandError { status, message, has_result, .. }) => {
-            output::print_message(&message);
+            output::print_error(&message);
             if wants_json && !has_result {
                 print_error_as_json(&message, status);
             }

@@ -3,19 +3,35 @@
 use std::fmt::Display;
 use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
+use clap::builder::styling::{AnsiColor, Style};
+use pengine::Severity;
 use pengine::report::Chunk;
 pub(super) use pengine_host::files::NewFile;
 
 use super::{CommandError, status};
 
-/// Writes a message to standard error, after the program's name.
-pub(super) fn print_message(message: &str) {
-    print_stderr(&format!("pengine: {message}"));
+/// Writes an error, a warning or a note to standard error. `code` is that of a finding of `pengine check`.
+pub(super) fn print_remark(severity: Severity, code: Option<&str>, text: impl Display) {
+    let (word, colour) = match severity {
+        Severity::Error => ("error", AnsiColor::BrightRed),
+        Severity::Warning => ("warning", AnsiColor::Yellow),
+        Severity::Notice | Severity::Info => ("note", AnsiColor::BrightGreen),
+    };
+    let style = if wants_colour_on_stderr() { colour.on_default().bold() } else { Style::new() };
+    let code = code.map(|code| format!("[{code}]")).unwrap_or_default();
+    print_stderr(&format!("{style}{word}{code}{style:#}: {text}"));
 }
 
-/// Writes a warning to standard error.
+pub(super) fn print_error(error: impl Display) {
+    print_remark(Severity::Error, None, error);
+}
+
 pub(super) fn print_warning(warning: impl Display) {
-    print_stderr(&format!("warning: {warning}"));
+    print_remark(Severity::Warning, None, warning);
+}
+
+pub(super) fn print_note(note: impl Display) {
+    print_remark(Severity::Notice, None, note);
 }
 
 /// Writes a line to standard error.

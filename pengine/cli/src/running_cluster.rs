@@ -12,7 +12,7 @@ use pengine_control::{Client, ClientError, Reply, Request, copy_variable};
 use pengine_host::pacemaker::{LiveCibError, live_cib};
 use rustix::event::{PollFd, PollFlags, Timespec, poll};
 
-use super::output::print_message;
+use super::output::print_warning;
 use super::socket::{REPLY_TIMEOUT, daemon_socket, named_socket};
 use super::{CommandError, status};
 
@@ -99,7 +99,7 @@ pub(super) fn has_standard_input(socket: Option<&Path>) -> bool {
     let stdin = io::stdin();
     let is_silent = poll(&mut [PollFd::new(&stdin, PollFlags::IN)], Some(&INPUT_PATIENCE)) == Ok(0);
     if is_silent {
-        print_message(
+        print_warning(
             "no data arrived on standard input, so this command uses the running cluster; to wait for standard input, pass '-' \
              as the file",
         );

@@ -16,6 +16,10 @@ pub mod configuration_log;
 #[allow(unnameable_types)]
 pub mod core;
 #[doc(hidden)]
+pub mod forecast;
+#[doc(hidden)]
+pub mod rejection;
+#[doc(hidden)]
 pub mod scenario;
 #[doc(hidden)]
 pub mod simulated_agents;

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use pengine::agent::AgentAttribute;
+use pengine::agent::{Activity, AgentAttribute, AgentModel, DataLock, Instance, Reply};
 use pengine::transition::Work;
 
-use crate::controller::{Event, Job, Outcome};
+use crate::controller::{Controller, Event, Job, Outcome};
 use crate::core::base_name;
 
 /// How long a job takes. A person can watch that.
@@ -15,15 +15,18 @@ const TAKES: Duration = Duration::from_millis(400);
 const LOOK: Duration = Duration::from_millis(5);
 
 /// An instance and its node.
-pub(crate) type Place = (String, String);
+pub type Place = (String, String);
 
 /// The agents of all nodes.
 #[derive(Debug, Clone, Default)]
 pub struct Agents {
     /// What a monitor finds of the active instances.
     active: BTreeMap<Place, Outcome>,
+    locks: BTreeMap<Place, DataLock>,
     /// The attributes that agents have set, by name and node.
     attributes: BTreeMap<(String, String), String>,
+    /// The changes of attributes that the cluster hears of only when its transition has ended.
+    dampened: BTreeMap<(String, String), Option<String>>,
     /// The launcher of each guest or bundle node.
     launchers: BTreeMap<String, String>,
     /// The remote, guest and bundle nodes that are off.
@@ -50,16 +53,25 @@ impl Agents {
         }
         let place = place_of(job);
         self.follow_machines(job, &place);
-        match job.work() {
-            Work::Monitor { .. } => return self.active.get(&place).cloned().unwrap_or(Outcome::Stopped),
-            Work::Promote { .. } | Work::MigrateTo { .. } if !self.is_active(job) => return Outcome::failed("it is not running"),
-            Work::Start { .. } | Work::MigrateFrom { .. } => drop(self.active.insert(place, Outcome::Running)),
-            Work::Demote { .. } => drop(self.active.entry(place).and_modify(|found| *found = Outcome::Running)),
-            Work::Promote { .. } => drop(self.active.insert(place, Outcome::Promoted)),
-            Work::Stop { .. } | Work::MigrateTo { .. } => drop(self.active.remove(&place)),
-            _ => {}
+        let is_probe = matches!(job.work(), Work::Monitor { interval: None, .. });
+        let found = self.active.get(&place).cloned();
+        let activity = found.as_ref().map_or(Activity::Stopped, |found| activity_of(found).unwrap_or(Activity::Running));
+        let mut instance = Instance { activity, lock: self.locks.get(&place).copied().unwrap_or_default() };
+        let has_peers = self.instances(base_name(&place.0)).any(|(other, _)| *other != place);
+        let reply = model_of(job).answer(job.action(), is_probe, &mut instance, has_peers);
+        if instance.lock != DataLock::Free || self.locks.contains_key(&place) {
+            self.locks.insert(place.clone(), instance.lock);
         }
-        Outcome::Done
+        match (reply, instance.activity) {
+            // An instance that a scenario has broken stays so until an operation changes it.
+            (Reply::Found(_), _) => return found.unwrap_or(Outcome::Stopped),
+            (Reply::Done, _) if Activity::after(job.action()).is_none() => {}
+            (Reply::Done, Activity::Stopped) => drop(self.active.remove(&place)),
+            (Reply::Done, Activity::Running) => drop(self.active.insert(place, Outcome::Running)),
+            (Reply::Done, Activity::Promoted) => drop(self.active.insert(place, Outcome::Promoted)),
+            (Reply::NotRunning | Reply::Locked, _) => {}
+        }
+        reply.reason().map_or(Outcome::Done, Outcome::failed)
     }
 
     /// Whether a job needs a remote node that is off, and so gets no answer.
@@ -128,21 +140,36 @@ impl Agents {
     /// The changes of attributes that the agent of a job makes before it ends.
     pub fn update_attributes(&mut self, job: &Job) -> Vec<Event> {
         let (node, found) = (job.work().node(), self.active.get(&place_of(job)));
-        let change = |AgentAttribute { name, started, promoted, stopped, .. }| {
-            let value = match (job.work(), found) {
-                (_, Some(Outcome::Running)) => Some(started),
-                (_, Some(Outcome::Promoted)) => Some(promoted.map_or(started, str::to_owned)),
-                (Work::Stop { .. } | Work::MigrateTo { .. }, None) => stopped.value()?.map(str::to_owned),
-                _ => return None,
-            };
+        let has_stopped = matches!(job.work(), Work::Stop { .. } | Work::MigrateTo { .. }).then_some(Activity::Stopped);
+        let Some(activity) = found.map_or(has_stopped, activity_of) else { return Vec::new() };
+        let change = |attribute: AgentAttribute| {
+            let guess = attribute.guess(true, std::iter::empty());
+            let (value, name) = (attribute.value(activity, None, guess.as_deref())?.map(str::to_owned), attribute.name);
             let key = (name.clone(), node.to_owned());
             let old = match &value {
                 Some(value) => self.attributes.insert(key, value.clone()),
                 None => self.attributes.remove(&key),
             };
+            if attribute.is_dampened && old != value {
+                self.dampened.insert((name, node.to_owned()), value);
+                return None;
+            }
             (old != value).then(|| Event::Attribute { node: node.to_owned(), name, value })
         };
-        attributes_of(job).into_iter().filter_map(change).collect()
+        model_of(job).attributes.into_iter().filter_map(change).collect()
+    }
+
+    /// The dampened changes, unless a controller is carrying out a transition.
+    pub fn end_dampening(&mut self, controller: &Controller) -> Vec<Event> {
+        if self.dampened.is_empty() || controller.core().is_busy() { Vec::new() } else { self.take_dampened() }
+    }
+
+    /// The dampened changes, at once.
+    pub fn take_dampened(&mut self) -> Vec<Event> {
+        std::mem::take(&mut self.dampened)
+            .into_iter()
+            .map(|((name, node), value)| Event::Attribute { node, name, value })
+            .collect()
     }
 
     /// Ends all that runs on a node.
@@ -154,6 +181,10 @@ impl Agents {
         }
         self.active.retain(|(_, own), _| own != node);
         self.attributes.retain(|(_, own), _| own != node);
+        self.dampened.retain(|(_, own), _| own != node);
+        for (_, lock) in self.locks.iter_mut().filter(|((_, own), _)| own == node) {
+            *lock = lock.after_reboot();
+        }
     }
 
     /// Takes over what runs on a node in another world.
@@ -175,18 +206,23 @@ impl Agents {
     }
 
     /// The active instances of a primitive, each with what a monitor would find.
-    pub(crate) fn instances<'a>(&'a self, primitive: &'a str) -> impl Iterator<Item = (&'a Place, &'a Outcome)> {
+    pub fn instances<'a>(&'a self, primitive: &'a str) -> impl Iterator<Item = (&'a Place, &'a Outcome)> {
         let from_name = self.active.range((primitive.to_owned(), String::new())..);
         let with_prefix = from_name.take_while(move |((instance, _), _)| instance.starts_with(primitive));
         with_prefix.filter(move |((instance, _), _)| base_name(instance) == primitive)
     }
 }
 
-/// The attributes that the agent of a job keeps.
-fn attributes_of(job: &Job) -> Vec<AgentAttribute> {
-    let Some(instance) = job.work().resource() else { return Vec::new() };
+fn model_of(job: &Job) -> AgentModel {
     let is_promotable = job.meta("promoted_max").is_some();
-    let mut attributes = AgentAttribute::of_agent(job.kind(), base_name(instance), is_promotable, &job.parameters().collect());
-    attributes.extend(is_promotable.then(|| AgentAttribute::promotion_score(instance)));
-    attributes
+    AgentModel::of(job.kind(), job.work().resource().unwrap_or_default(), is_promotable, &job.parameters().collect())
+}
+
+/// None for an instance that is broken.
+fn activity_of(found: &Outcome) -> Option<Activity> {
+    match found {
+        Outcome::Running => Some(Activity::Running),
+        Outcome::Promoted => Some(Activity::Promoted),
+        _ => None,
+    }
 }

@@ -5,7 +5,7 @@ use pengine::petgraph::algo::toposort;
 use pengine::transition::Action;
 use pengine::{Cib, NodeMembership, NodeState, Settings, schedule};
 
-use crate::world::{NOTHING, three, vm};
+use pengine_test_world::{NOTHING, three, vm};
 
 #[test]
 fn mistakes_are_refused_and_named() {

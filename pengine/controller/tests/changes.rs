@@ -5,7 +5,7 @@ use pengine::config::{
 };
 use pengine_controller::{Change, Controller, Error, Event};
 
-use crate::world::{NOTHING, World, three, vm};
+use pengine_test_world::{NOTHING, World, three, vm};
 
 #[test]
 fn an_update_keeps_what_commands_have_set() {

@@ -4,7 +4,7 @@ use pengine::config::{Config, Monitor, Promotion, Resource, secs};
 use pengine::transition::Work;
 use pengine_controller::{Change, Controller, Error, Event, Outcome, Time};
 
-use crate::world::{NODES, NOTHING, World, three, vm};
+use pengine_test_world::{NODES, NOTHING, World, three, vm};
 
 #[test]
 fn a_wrong_result_is_an_error_and_changes_nothing() {

@@ -11,7 +11,7 @@ use pengine::transition::Work;
 use pengine_controller::{Change, Controller, Event, Job, Outcome, Time};
 use pengine_testing::unclean::{NODE_NAMES, OUTPUT, VALUE};
 
-use crate::world::{Machines, vm};
+use pengine_test_world::{Machines, vm};
 
 const NODES: [&str; 3] = [NODE_NAMES[0], NODE_NAMES[3], NODE_NAMES[4]];
 /// How many lives there are, unless `PENGINE_LIVES` says another number.

@@ -14,4 +14,3 @@ mod texts;
 mod time_zones;
 mod verdicts;
 mod why_not;
-mod world;

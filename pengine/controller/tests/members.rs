@@ -4,7 +4,7 @@ use pengine::NodeState;
 use pengine::config::{Config, NoQuorum, Promotion, secs};
 use pengine_controller::{Change, Error, Event, Outcome};
 
-use crate::world::{NODES, NOTHING, World, three, vm};
+use pengine_test_world::{NODES, NOTHING, World, three, vm};
 
 fn on_b() -> World {
     World::running(three().resource(vm("vm")).prefer("vm", "b", 10).stickiness(100))

@@ -3,7 +3,7 @@
 use pengine::config::{Config, Promotion, Resource, secs};
 use pengine_controller::{Change, Event};
 
-use crate::world::{NODES, NOTHING, World, three, vm};
+use pengine_test_world::{NODES, NOTHING, World, three, vm};
 
 fn second_vm() -> Resource {
     vm("vm2").parameter("memory", 4)

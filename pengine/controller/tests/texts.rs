@@ -8,7 +8,7 @@ use pengine::crm_language::{parse, quote_word};
 use pengine_controller::{Controller, Event, Outcome};
 use pengine_testing::unclean::PIECES;
 
-use crate::world::{NODES, World, three, vm};
+use pengine_test_world::{NODES, World, three, vm};
 
 /// Each piece alone and behind a letter, and random mixtures.
 fn texts() -> impl Iterator<Item = String> {

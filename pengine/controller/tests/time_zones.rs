@@ -3,7 +3,7 @@
 use pengine::config::{Config, secs};
 use pengine_controller::{Change, Controller, Event, Time};
 
-use crate::world::{Machines, World};
+use pengine_test_world::{Machines, World};
 
 const BERLIN: &str = "CET-1CEST,M3.5.0,M10.5.0/3";
 /// 2024-03-31 01:00:00Z, when the clocks in Berlin jump from 2:00 to 3:00.
@@ -15,8 +15,12 @@ fn banned(condition: &str, now: u64) -> World {
         "node a\nprimitive web Dummy\nproperty fencing-enabled=false cluster-recheck-interval=0\nlocation ban web rule -inf: {condition}"
     );
     let now = Time::from_secs(now);
-    let mut world =
-        World { cluster: Controller::new(&Config::from_crm(&text).unwrap(), now).unwrap(), now, machines: Machines::default() };
+    let mut world = World {
+        jobs: 0,
+        cluster: Controller::new(&Config::from_crm(&text).unwrap(), now).unwrap(),
+        now,
+        machines: Machines::default(),
+    };
     world.tell(Event::TimeZone(BERLIN.parse().unwrap()));
     world.after(Event::members(["a"], true));
     world

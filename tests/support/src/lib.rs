@@ -8,6 +8,7 @@ mod harness;
 pub mod lives;
 pub mod namespace;
 pub mod needs;
+pub mod plots;
 pub mod unclean;
 
 #[doc(hidden)]

@@ -7,7 +7,7 @@ mod strength;
 
 use axum::extract::{Query, State};
 use maud::{Markup, html};
-use pengine::cib::{EditableCib, ElementId, ElementRef};
+use pengine::cib::{EditableCib, ElementId, ElementRef, names_in};
 use serde::Deserialize;
 
 use super::form::{Extra, Field, Form, Mistake, Section};
@@ -31,9 +31,6 @@ pub(super) use order::Order;
 /// A longer list gets a filter.
 const FEW: usize = 20;
 
-/// The attributes by which a constraint names resources.
-const REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
-
 /// A kind of constraints that has a form.
 struct Kind {
     element: &'static str,
@@ -51,12 +48,6 @@ fn all(cib: &EditableCib) -> impl Iterator<Item = ElementRef<'_>> {
     cib.section("constraints").into_iter().flat_map(ElementRef::children)
 }
 
-/// The resources that a constraint names.
-fn named(constraint: ElementRef<'_>) -> impl Iterator<Item = &str> {
-    let members = constraint.descendants().filter(|part| part.name() == "resource_ref").filter_map(ElementRef::id);
-    REFERENCES.into_iter().filter_map(move |name| constraint.attr(name)).chain(members)
-}
-
 /// The constraints that the list shows.
 #[derive(Debug, Deserialize)]
 pub(super) struct Filter {
@@ -68,7 +59,7 @@ pub(super) struct Filter {
 impl Filter {
     fn takes(&self, constraint: ElementRef<'_>) -> bool {
         let part = self.name.trim().to_lowercase();
-        named(constraint).chain(constraint.id()).chain(constraint.attr("node")).any(|name| name.to_lowercase().contains(&part))
+        names_in(constraint).chain(constraint.id()).chain(constraint.attr("node")).any(|name| name.to_lowercase().contains(&part))
     }
 
     fn form(&self, shown: usize, all: usize) -> Markup {
@@ -114,7 +105,7 @@ pub(super) async fn list(
 /// The constraints that name a resource, or what it is a part of.
 pub(super) fn of_service(session: &Session, cib: &EditableCib, service: ElementRef<'_>) -> Markup {
     let family: Vec<ElementRef<'_>> = std::iter::successors(Some(service), |at| at.parent()).collect();
-    let found: Vec<_> = all(cib).filter(|&at| named(at).any(|id| family.iter().any(|own| own.id() == Some(id)))).collect();
+    let found: Vec<_> = all(cib).filter(|&at| names_in(at).any(|id| family.iter().any(|own| own.id() == Some(id)))).collect();
     let chosen = family.iter().find(|at| matches!(at.name(), "clone" | "master" | "bundle")).unwrap_or(&service).id();
     html! { (sentences(session, &found)) div.buttons { @for kind in KINDS { (kind.new_link(session, chosen)) } } }
 }
@@ -130,7 +121,7 @@ fn sentences(session: &Session, constraints: &[ElementRef<'_>]) -> Markup {
                     a href=(form_path(kind.name, Some(id))) aria-label={ "Change " (id) } { "Change" }
                 }
             } @else {
-                @let resources = named(constraint).collect::<Vec<_>>().join(", ");
+                @let resources = names_in(constraint).collect::<Vec<_>>().join(", ");
                 span { (id) @if !resources.is_empty() { ", for " (resources) "," } " has no form. The " a href=(EDIT) { "text" } " has it." }
             }
             (removal::button(session, id))

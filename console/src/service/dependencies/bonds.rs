@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use pengine::Cib;
-use pengine::cib::{ElementRef, Tie, TieKind, tie};
+use pengine::cib::{ElementRef, Tie, TieGraph, TieKind};
 
 /// The way to go along a bond.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -27,6 +27,7 @@ impl Side {
             (TieKind::Order { must: true }, Self::Needed) => "comes first",
             (TieKind::Order { must: true }, Self::Dependent) => "comes later",
             (TieKind::Order { must: false }, _) => "optional order",
+            (TieKind::Whole | TieKind::Unscored | TieKind::Mention, _) => "related",
         }
     }
 }
@@ -40,23 +41,15 @@ pub(super) struct Neighbour<'c> {
 /// All bonds of a configuration.
 pub(super) struct Bonds<'c> {
     definitions: HashMap<&'c str, ElementRef<'c>>,
-    /// The services that each tag and each template stands for.
-    aliases: HashMap<&'c str, Vec<&'c str>>,
-    all: Vec<Tie<'c>>,
+    graph: TieGraph<'c>,
 }
 
 impl<'c> Bonds<'c> {
     pub(super) fn read(cib: &'c Cib) -> Self {
-        let below = |section| cib.section(section).into_iter().flat_map(ElementRef::descendants);
-        let mut aliases: HashMap<&str, Vec<&str>> = HashMap::new();
-        let tagged = below("tags").filter(|at| at.name() == "obj_ref").filter_map(|at| Some((at.parent()?.id()?, at.id()?)));
-        for (alias, id) in tagged.chain(below("resources").filter_map(|at| Some((at.attr("template")?, at.id()?)))) {
-            aliases.entry(alias).or_default().push(id);
-        }
+        let definitions = cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| is_service(*at));
         Self {
-            definitions: below("resources").filter(|at| is_service(*at)).filter_map(|at| Some((at.id()?, at))).collect(),
-            aliases,
-            all: below("resources").chain(below("constraints")).filter_map(tie).collect(),
+            definitions: definitions.filter_map(|at| Some((at.id()?, at))).collect(),
+            graph: TieGraph::of(cib.root(), TieKind::is_dependency),
         }
     }
 
@@ -69,7 +62,7 @@ impl<'c> Bonds<'c> {
         let family: HashSet<&str> = family(service).collect();
         let mut found: Vec<Neighbour<'c>> = Vec::new();
         let mut places: HashMap<&str, usize> = HashMap::new();
-        for Tie { kind, stages, .. } in &self.all {
+        for Tie { kind, stages, .. } in self.graph.iter() {
             for pair in stages.windows(2) {
                 let (near, far) = if side == Side::Needed { (&pair[1], &pair[0]) } else { (&pair[0], &pair[1]) };
                 if !self.meant(near).any(|id| family.contains(id)) {
@@ -91,8 +84,8 @@ impl<'c> Bonds<'c> {
         found
     }
 
-    fn meant<'s>(&'s self, names: &'s [&'c str]) -> impl Iterator<Item = &'c str> + 's {
-        names.iter().flat_map(|name| self.aliases.get(name).map_or(std::slice::from_ref(name), Vec::as_slice)).copied()
+    fn meant(&self, names: &[&'c str]) -> impl Iterator<Item = &'c str> {
+        self.graph.with_meant(names.iter().copied()).into_iter()
     }
 }
 

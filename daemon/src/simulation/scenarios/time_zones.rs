@@ -1,6 +1,6 @@
 //! Time zones in a cluster.
 
-use crate::node::{Node, NodeEvent};
+use crate::node::NodeEvent;
 use crate::simulation::site::Site;
 
 /// CIB-65: a node keeps its zone through new terms, and decides in it when it becomes the coordinator.

@@ -29,7 +29,7 @@ impl Session<'_> {
         let (address, call) = call_of(RequestSource::default(), RequestId(0), request.clone());
         let answer = (call.mode == Mode::Do).then(|| answer_offline(&mut after, &host_name(), real_now(), &call.what));
         let answer = answer.flatten().ok_or_else(needs_cluster)?;
-        let reply = answer.refusal().map_or_else(|| Ok(reply_for(address, answer)), Err);
+        let reply = answer.refusal().map_or_else(|| Ok(reply_for(address, answer)), |rejection| Err(rejection.into()));
         if reply.is_ok() {
             self.save(path, &before, after)?;
         }

@@ -4,7 +4,8 @@ use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef, write_xml};
 use pengine_control::exit_status;
 use pengine_controller::core::change::SECTIONS;
-use pengine_controller::core::{DENIED_BY_ACLS, section};
+use pengine_controller::core::section;
+use pengine_controller::rejection::DENIED_BY_ACLS;
 
 use super::{Answered, IpcOrigin, IpcRequest, ack, cib_view, has_flag};
 use crate::cibadmin::{bump, erase, remove, upgrade};

@@ -9,7 +9,7 @@ use pengine::{Cib, Settings};
 use pengine_host::agents::parameters_of;
 
 use super::super::live::remote_addition::Addition;
-use super::super::output::print_message;
+use super::super::output::print_warning;
 use super::super::socket::SocketArg;
 use super::super::{CommandError, real_now, status};
 use super::handover::Manager;
@@ -81,7 +81,7 @@ impl AddRemoteArgs {
             &Settings { now: real_now(), ..Settings::default() },
         );
         if fencing.candidates(name).next().is_none() {
-            print_message(&format!(
+            print_warning(format!(
                 "no fence device can fence {name}. Add it to the host list of a fence device, or its resources can't \
                  be recovered when it fails"
             ));

@@ -11,7 +11,7 @@ use pengine_host::pacemaker::{DAEMON_INPUTS, FoundInput, Report, SAVED_INPUTS, n
 
 use super::super::input::Source;
 use super::super::live::other_inputs::{OtherInputs, other_inputs, present_cib};
-use super::super::output::print_message;
+use super::super::output::print_warning;
 use super::super::socket::{SocketArg, user_state_folder};
 use super::super::{CommandError, real_now, status};
 
@@ -35,7 +35,7 @@ pub(super) fn find(
     let report = Report::read(path).map_err(|error| unreadable(path, &error))?;
     let mut problems: Vec<CommandError> = report.unreadable.iter().map(|(path, error)| unreadable(path, error)).collect();
     let fatal = if report.inputs.is_empty() { Some(problems.pop().unwrap_or_else(|| has_no_inputs(path))) } else { None };
-    problems.iter().for_each(|problem| print_message(&problem.message));
+    problems.iter().for_each(|problem| print_warning(&problem.message));
     fatal.map_or_else(|| Ok(near(report.inputs, since, until)), Err)
 }
 
@@ -44,7 +44,7 @@ pub(super) fn find(
 pub(super) fn present(path: Option<&Path>, socket: &SocketArg) -> Option<Cib> {
     let found = if path.is_some() { Ok(None) } else { present_cib(socket) };
     found.unwrap_or_else(|error| {
-        print_message(&format!(
+        print_warning(format!(
             "the outcome of the last transition is unknown, because the daemon can't be queried: {}",
             error.message
         ));
@@ -64,7 +64,10 @@ fn has_no_inputs(path: &Path) -> CommandError {
 /// Those of the scheduler that saved the newest one on this machine, and those that its daemon gets from the other nodes.
 fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Vec<FoundInput>, CommandError> {
     let own = user_state_folder().map(|state| state.join("pengine/inputs"));
-    let others = of_other_nodes(socket, since, until);
+    let OtherInputs { report: Report { inputs: others, .. }, are_all, .. } = of_other_nodes(socket, since, until);
+    if are_all && !others.is_empty() {
+        return Ok(others);
+    }
     // After a takeover, Pacemaker's inputs may be the newest here. They don't belong among those of other daemons.
     let of_pacemaker = others.is_empty().then_some(SAVED_INPUTS);
     let folders: Vec<PathBuf> = of_pacemaker.into_iter().chain([DAEMON_INPUTS]).map(PathBuf::from).chain(own).collect();
@@ -80,26 +83,23 @@ fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -
 }
 
 /// Says what is missing, because the history of the other nodes is still worth showing.
-fn of_other_nodes(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Vec<FoundInput> {
-    let OtherInputs { report, missing, shortened } = match other_inputs(socket, since, until) {
-        Ok(found) => found.unwrap_or_default(),
-        Err(error) => {
-            print_message(&format!(
-                "only the transitions that this node planned are shown, because the other nodes can't be queried: {}",
-                error.message
-            ));
-            return Vec::new();
-        }
-    };
-    for node in missing {
-        print_message(&format!(
-            "{node} is offline or has an older version, so any transitions that it planned as coordinator (DC) are missing"
+fn of_other_nodes(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> OtherInputs {
+    let found = other_inputs(socket, since, until).unwrap_or_else(|error| {
+        print_warning(format_args!(
+            "only the transitions that this node planned are shown, because the other nodes can't be queried: {}",
+            error.message
         ));
+        None
+    });
+    let found = found.unwrap_or_default();
+    for node in &found.missing {
+        let why = if node.online { "has an older version or doesn't answer" } else { "is offline" };
+        print_warning(format_args!("{} {why}, so any transitions that it planned as coordinator (DC) are missing", node.name));
     }
-    for node in shortened {
-        print_message(&format!("{node} has sent only its newest inputs; use --until to see older ones"));
+    for node in &found.shortened {
+        print_warning(format_args!("{node} has sent only its newest inputs; use --until to see older ones"));
     }
-    report.inputs
+    found
 }
 
 fn unreadable(path: &Path, error: &io::Error) -> CommandError {

@@ -13,7 +13,7 @@ use clap::{Args, Subcommand};
 use pengine::history::{Decisions, Selection};
 
 use super::answer::{Format, write};
-use super::output::print_message;
+use super::output::print_note;
 use super::socket::SocketArg;
 use super::{CommandError, parallel, status};
 use sequence::Sequence;
@@ -112,7 +112,7 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
         let name = selection.resource.or(selection.node);
         let advice =
             name.map_or_else(String::new, |name| format!(" for '{name}'; check the name, and any time range that you asked for"));
-        print_message(&format!("the {} saved inputs show no transition{advice}", sequence.inputs.len()));
+        print_note(format!("the {} saved inputs show no transition{advice}", sequence.inputs.len()));
     }
     if !decisions.is_empty() && args.common.output_as == Format::Text && io::stdout().is_terminal() {
         write(

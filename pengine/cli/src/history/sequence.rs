@@ -9,7 +9,7 @@ use pengine::history::{Moment, Timeline};
 use pengine::{Cib, Settings};
 use pengine_host::pacemaker::FoundInput;
 
-use super::super::output::print_message;
+use super::super::output::print_warning;
 use super::super::{CommandError, parallel, real_now, status};
 use super::inputs::{self, Unusable};
 
@@ -92,7 +92,7 @@ impl<'i> Sequence<'i> {
 
     /// Says which inputs are damaged or missing. Fails if none can be used.
     pub(super) fn report_problems(&self) -> Result<(), CommandError> {
-        self.unusable.iter().for_each(|(_, error)| print_message(&error.message));
+        self.unusable.iter().for_each(|(_, error)| print_warning(&error.message));
         if self.inputs.is_empty() {
             return Err(CommandError::new(status::UNREADABLE, "none of the saved inputs can be read"));
         }
@@ -107,7 +107,7 @@ impl<'i> Sequence<'i> {
                 1 => " and in 1 more place".to_owned(),
                 count => format!(" and in {count} more places"),
             };
-            print_message(&format!(
+            print_warning(format!(
                 "inputs are missing between {} and {}{more}; what they planned is unknown",
                 before.name, now.name
             ));

@@ -78,13 +78,11 @@ impl Session {
         let ([id], cib) = (arguments, self.configuration()?) else { return Err(usage("constraints RESOURCE")) };
         let own = element(&cib, id).ok_or_else(|| unknown(format_args!("resource '{id}'")))?;
         let family: Vec<&str> = std::iter::successors(Some(own), |at| at.parent()).filter_map(ElementRef::id).collect();
-        let names_it = |part: ElementRef<'_>| {
-            let names: &[&str] = if part.name() == "resource_ref" { &["id"] } else { &["rsc", "with-rsc", "first", "then"] };
-            names.iter().filter_map(|name| part.attr(name)).any(|name| family.contains(&name))
-        };
         let constraints = cib.section("constraints").into_iter().flat_map(ElementRef::children);
-        let ids: Vec<String> =
-            constraints.filter(|at| at.descendants().any(names_it)).filter_map(|at| Some(at.id()?.to_owned())).collect();
+        let ids: Vec<String> = constraints
+            .filter(|at| pengine::cib::names_in(*at).any(|name| family.contains(&name)))
+            .filter_map(|at| Some(at.id()?.to_owned()))
+            .collect();
         if ids.is_empty() { Ok(0) } else { self.run(&[words(["configure", "show"]), ids].concat()) }
     }
 

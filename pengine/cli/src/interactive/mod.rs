@@ -23,7 +23,7 @@ use std::process::ExitCode;
 use clap::{Args, Command, CommandFactory as _, FromArgMatches as _};
 
 use super::input::Source;
-use super::output::print_message;
+use super::output::print_error;
 use super::socket::SocketArg;
 use super::{Cli, CommandError, status};
 use candidates::Place;
@@ -108,7 +108,7 @@ pub(super) fn run_if_called_as_crm(arguments: &[OsString]) -> Option<ExitCode> {
         }
     };
     Some(ExitCode::from(result.unwrap_or_else(|error| {
-        print_message(&error.message);
+        print_error(&error.message);
         error.status
     })))
 }

@@ -7,9 +7,9 @@ use pengine::cib::EditableCib;
 use pengine::record::Parts;
 use pengine_host::agents::AgentCatalog;
 
-use super::super::check::severity_name;
+use super::super::check::print_finding;
 use super::super::input::Source;
-use super::super::output::{print_message, print_stderr, print_stdout};
+use super::super::output::{print_note, print_stdout};
 use super::super::question::ask;
 use super::super::word_order::Sorted;
 use super::super::{CommandError, real_now, status};
@@ -100,7 +100,7 @@ impl Session {
     /// Saves the working copy as one change.
     fn commit(&mut self, arguments: &[String]) -> Result<u8, CommandError> {
         if !matches!(&self.copy, Some(copy) if copy.is_changed()?) {
-            print_message("there is nothing to commit");
+            print_note("there is nothing to commit");
             return Ok(0);
         }
         let is_forced = arguments.iter().any(|word| matches!(word.as_str(), "force" | "--force"));
@@ -155,11 +155,7 @@ pub(super) fn words<const N: usize>(words: [&str; N]) -> Vec<String> {
 /// Shows the findings of `pengine check` with the ids of the elements, because the user doesn't see the XML. Errors make it fail.
 fn verify(text: &str) -> Result<u8, CommandError> {
     let found = check(text, real_now()).map_err(|error| CommandError::new(status::SOFTWARE, error))?;
-    for finding in &found.findings {
-        let id = finding.id.as_ref().map(|id| format!(" (in '{id}')")).unwrap_or_default();
-        let severity = severity_name(finding.severity);
-        print_stderr(&format!("{severity}[{}]: {}{id}", finding.code.name(), finding.message));
-    }
+    found.findings.iter().for_each(print_finding);
     let has_errors = found.findings.iter().any(|finding| finding.severity == Severity::Error);
     Ok(if has_errors { status::INCOMPLETE } else { 0 })
 }

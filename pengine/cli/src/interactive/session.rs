@@ -171,7 +171,7 @@ impl Session {
                 u8::try_from(code).unwrap_or(status::SOFTWARE)
             }
             Err(error) => {
-                super::super::output::print_message(&format!("the command could not be started: {error}"));
+                super::super::output::print_error(format!("the command could not be started: {error}"));
                 status::SOFTWARE
             }
         }

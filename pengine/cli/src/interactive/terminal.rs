@@ -12,7 +12,7 @@ use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
 use rustyline::{CompletionType, Config, Editor};
 
-use super::super::output::{print_message, print_stderr};
+use super::super::output::{print_error, print_warning};
 use super::super::{Cli, CommandError, status};
 use super::candidates::Place;
 use super::completion::Assistant;
@@ -55,7 +55,7 @@ pub(super) fn run(session: &mut Session) -> Result<u8, CommandError> {
             Err(error) => return Err(failed(error)),
         };
         last = result.unwrap_or_else(|error| {
-            print_message(&error.message);
+            print_error(&error.message);
             error.status
         });
     }
@@ -91,7 +91,7 @@ fn history_file() -> Option<PathBuf> {
     let folder = |name| std::env::var_os(name).map(PathBuf::from).filter(|path| path.is_absolute());
     let state = folder("XDG_STATE_HOME").or_else(|| Some(folder("HOME")?.join(".local/state")))?.join("pengine");
     if let Err(error) = DirBuilder::new().recursive(true).mode(0o700).create(&state) {
-        print_stderr(&format!("commands are not remembered: '{}' can't be created: {error}", state.display()));
+        print_warning(format!("commands are not remembered: '{}' can't be created: {error}", state.display()));
         return None;
     }
     fs::canonicalize(state).ok().map(|state| state.join(HISTORY))

@@ -9,11 +9,12 @@ use pengine_control::{
     exit_status,
 };
 use pengine_controller::compat::AskLine;
-use pengine_controller::core::{Ask, effect_text, kill_warnings, outcome_text, repair_warnings, stop_warning, stopping_text};
+use pengine_controller::core::Ask;
+use pengine_controller::forecast::{effect_text, kill_warnings, outcome_text, repair_warnings, stop_warning, stopping_text};
 use serde::Serialize;
 
 use super::super::CommandError;
-use super::super::output::{print_message, print_warning};
+use super::super::output::{print_note, print_warning};
 use super::super::question::ask;
 use super::interruption::refuse_interruptions;
 use super::palette::Palette;
@@ -263,7 +264,7 @@ impl ChangeArgs {
         let time_left = deadline.filter(|_| change.restores).map(|deadline| deadline.saturating_duration_since(Instant::now()));
         options.restore_after_ms = time_left.and_then(|time| u64::try_from(time.as_millis()).ok());
         if let Some(text) = forecast.as_ref().and_then(stopping_text) {
-            print_message(&text);
+            print_note(&text);
         }
         forecast.iter().filter(|forecast| forecast.refusal.is_none()).filter_map(stop_warning).for_each(print_warning);
         forecast.iter().filter(|forecast| forecast.refusal.is_none()).flat_map(kill_warnings).for_each(print_warning);
@@ -322,8 +323,10 @@ impl ChangeArgs {
 
     /// Warns if a change may leave a resource without a node, or get a node fenced. On a terminal, it then asks whether to go on.
     pub(super) fn warn(&self, daemon: &Daemon, change: &Change, yes: bool) -> Result<(), CommandError> {
+        // If the daemon refuses the dry run, the change itself says why.
+        let forecast = || self.plan(daemon, &change.clone().into()).ok().and_then(|plan| plan.forecast);
         if !self.dry_run
-            && let Some(warning) = preview::warning(daemon, change)?
+            && let Some(warning) = preview::warning(daemon, change, forecast)?
         {
             print_warning(warning);
             confirm("Make the change anyway?", yes)?;

@@ -64,7 +64,7 @@ pub(super) fn warn_about_quorum(daemon: &Daemon, node: &str, yes: bool) -> Resul
 fn print_message_on_interrupt(node: &str) -> Result<(), CommandError> {
     let mut signals = Signals::new([SIGINT])
         .map_err(|error| CommandError::new(exit::SOFTWARE, format_args!("can't handle SIGINT: {error}")))?;
-    let text = format!("\npengine: the cluster continues to fence {node}; 'pengine status' shows the result\n");
+    let text = format!("\nnote: the cluster continues to fence {node}; 'pengine status' shows the result\n");
     thread::spawn(move || {
         if signals.forever().next().is_some() {
             // If this can't be written, there is no way to report it.

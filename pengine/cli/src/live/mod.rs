@@ -43,7 +43,7 @@ use pengine_control::{
 use pengine_controller::compat::AskLine;
 use serde::Serialize;
 
-use super::output::{print_message, print_stdout};
+use super::output::{print_note, print_stdout};
 use super::running_cluster::refuse_change_of_copy;
 use super::socket::{REPLY_TIMEOUT, SOCKET_HELP, SocketArg, daemon_socket};
 use super::time::text as format_time;
@@ -166,7 +166,7 @@ impl Daemon {
     fn connect(&self) -> Result<Client, CommandError> {
         let mut client = Client::connect(&self.socket)?;
         let until = self.deadline.unwrap_or_else(|| Instant::now() + LONGEST_HOLD_UP);
-        client.wait_for_cluster(until, |reason| print_message(&format!("waiting for the cluster, because {reason}")));
+        client.wait_for_cluster(until, |reason| print_note(format!("waiting for the cluster, because {reason}")));
         Ok(client)
     }
 

@@ -108,7 +108,7 @@ impl BanArgs {
 pub(super) fn with_move(daemon: &Daemon, args: &ChangeArgs, wish: &Move) -> Result<(Cib, Version), CommandError> {
     let (xml, version) = daemon.cib_text(None)?;
     let mut cib = Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
-    wish.make(&mut cib, !args.is_forced(), real_now()).map_err(ClientError::Refused)?;
+    wish.make(&mut cib, !args.is_forced(), real_now()).map_err(|rejection| ClientError::Refused(rejection.into()))?;
     Ok((cib, version))
 }
 

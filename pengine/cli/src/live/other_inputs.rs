@@ -7,7 +7,7 @@ use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use pengine::Cib;
 use pengine::record::configured_remotes;
-use pengine_control::{ExtendedRequest, Reply, RequestOptions, exit_status};
+use pengine_control::{ExtendedRequest, NodeStatus, Reply, RequestOptions, exit_status};
 use pengine_host::pacemaker::Report;
 
 use super::super::socket::SocketArg;
@@ -20,8 +20,10 @@ use super::unexpected_reply;
 pub(crate) struct OtherInputs {
     /// Their paths begin with the name of the node.
     pub(crate) report: Report,
-    /// The nodes that have sent none, because they are offline or have an older version.
-    pub(crate) missing: Vec<String>,
+    /// The nodes that have sent none.
+    pub(crate) missing: Vec<NodeStatus>,
+    /// The daemon has sent its own, because it stands for all nodes. Those on this machine's disk belong to another cluster then.
+    pub(crate) are_all: bool,
     /// The nodes that have sent only their newest.
     pub(crate) shortened: Vec<String>,
 }
@@ -46,7 +48,7 @@ pub(crate) fn other_inputs(
         state => state?,
     };
     let mut found = OtherInputs::default();
-    found.missing.extend(state.nodes.into_iter().map(|node| node.name).filter(|name| *name != state.local_node));
+    found.missing.extend(state.nodes.into_iter().filter(|node| node.name != state.local_node));
     if found.missing.is_empty() {
         return Ok(Some(found));
     }
@@ -57,7 +59,8 @@ pub(crate) fn other_inputs(
     let remotes = configured_remotes(Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?.root());
     let is_covered =
         |name: &String| details.inputs.iter().any(|sent| sent.node == *name) || remotes.iter().any(|remote| remote.name == *name);
-    found.missing.retain(|name| !is_covered(name));
+    found.are_all = details.inputs.iter().any(|sent| sent.node == state.local_node);
+    found.missing.retain(|node| !found.are_all && !is_covered(&node.name));
     for sent in details.inputs {
         for file in sent.files.into_iter().rev() {
             let bytes = BASE64_STANDARD.decode(file.content).map_err(|error| CommandError::new(status::UNREADABLE, error))?;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine_control::{Forecast, ProblemKind, Step, StepKind};
-use pengine_controller::core::{connection_text, details_text, miss_heading};
+use pengine_controller::forecast::{connection_text, details_text, miss_heading};
 use pengine_controller::verdict::short_list;
 
 use super::palette::{Palette, Tone};

@@ -2,14 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use pengine::careful::{Policy, decide};
 use pengine::check::{self, Finding};
 use pengine::cib::{ElementId, ElementRef};
 use pengine::record::configured_remotes;
-use pengine::{Cib, Settings, Severity, Snapshot, schedule};
-use pengine_control::{Change, ClientError, NodeChange, Refusal, Reply, Request, ResourceChange, exit_status};
+use pengine::{Cib, Settings, Severity, Snapshot};
+use pengine_control::{
+    Change, ClientError, Forecast, NodeChange, ProblemKind, Refusal, Reply, Request, ResourceChange, StepKind, exit_status,
+};
 use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
 
-use super::super::output::{print_message, print_stderr, print_warning};
+use super::super::check::{place, print_finding};
+use super::super::output::{print_note, print_warning};
 use super::super::{CommandError, real_now};
 use super::{Daemon, unexpected_reply};
 
@@ -86,12 +90,22 @@ impl Preview {
         if nodes.is_empty() || Snapshot::read(&after, &settings).status().maintenance_mode { Vec::new() } else { nodes }
     }
 
-    /// Whether the change leaves a resource without any node to run on.
-    fn strands(&self, resource: &str) -> bool {
+    /// Whether the change leaves a resource without any node to run on. Only for an older daemon does the command decide that itself.
+    fn strands(&self, resource: &str, forecast: Option<&Forecast>) -> bool {
         let Some((before, after)) = self.documents() else { return false };
-        let settings = Settings { now: real_now(), ..Settings::default() };
-        let has_node = |cib: &Cib| !schedule(cib, &settings).nodes_of(resource).is_empty();
-        has_node(&before) && !has_node(&after)
+        let Some(forecast) = forecast else {
+            let settings = Settings { now: real_now(), ..Settings::default() };
+            let has_node = |cib: &Cib| !decide(cib, &settings, Policy::of(&before)).nodes_of(resource).is_empty();
+            return has_node(&before) && !has_node(&after);
+        };
+        let elements = before.resources().into_iter().flat_map(ElementRef::descendants);
+        let parts = elements.filter(|element| element.id() == Some(resource)).flat_map(ElementRef::descendants);
+        let parts: BTreeSet<&str> = parts.filter_map(ElementRef::id).collect();
+        forecast.problems.iter().any(|problem| problem.kind == ProblemKind::StoppedResource && parts.contains(&*problem.subject))
+            && forecast
+                .summary
+                .iter()
+                .any(|step| step.action == StepKind::Stop && step.resource.as_deref().is_some_and(|id| parts.contains(id)))
     }
 
     /// Returns the findings of `pengine check` that only the changed configuration has. Typos are errors among them.
@@ -166,7 +180,7 @@ pub(super) fn check_agents(
     remarks
         .iter()
         .filter(|remark| is_for_cluster || remark.kind != RemarkKind::Absent)
-        .for_each(|remark| print_message(&remark.text));
+        .for_each(|remark| print_warning(&remark.text));
     Ok(())
 }
 
@@ -192,31 +206,25 @@ fn judge(findings: &[Finding], refuses: Refuses) -> Result<(), CommandError> {
     Err(CommandError::new(exit_status::FAILED, reason))
 }
 
-/// Names the element of a finding. The number of a node would tell nothing.
-fn place(finding: &Finding) -> String {
-    let id = finding.id.as_ref().filter(|id| !id.bytes().all(|letter| letter.is_ascii_digit()));
-    id.map(|id| format!(" (in '{id}')")).unwrap_or_default()
-}
-
 /// Prints findings of `pengine check`, each in a line.
 pub(super) fn print_findings(findings: &[Finding]) {
-    for finding in findings.iter().take(MAX_FINDINGS) {
-        let id = place(finding);
-        let severity = super::super::check::severity_name(finding.severity);
-        print_stderr(&format!("{severity}[{}]: {}{id}", finding.code.name(), finding.message));
-    }
+    findings.iter().take(MAX_FINDINGS).for_each(print_finding);
     if let Some(more) = findings.len().checked_sub(MAX_FINDINGS).filter(|&more| more > 0) {
-        print_stderr(&format!("... and {more} more; 'pengine check' shows all"));
+        print_note(format_args!("there are {more} more findings; 'pengine check' shows all"));
     }
 }
 
 /// Returns a warning if a command does harm that its user may not expect.
-pub(super) fn warning(daemon: &Daemon, change: &Change) -> Result<Option<String>, CommandError> {
+pub(super) fn warning(
+    daemon: &Daemon,
+    change: &Change,
+    forecast: impl Fn() -> Option<Forecast>,
+) -> Result<Option<String>, CommandError> {
     Ok(match change {
         Change::Resource { resource, change: ResourceChange::Move { .. } | ResourceChange::Ban { .. } } => Preview::of(
             daemon, change,
         )?
-        .filter(|preview| preview.strands(resource))
+        .filter(|preview| preview.strands(resource, forecast().as_ref()))
         .map(|_| {
             format!(
                 "{resource} can't run on any node after this change; it stays stopped until 'pengine resource clear {resource}', or until a ban with a lifetime ends"

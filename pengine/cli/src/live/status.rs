@@ -5,7 +5,7 @@ use std::time::Duration;
 use clap::Args;
 use pengine_control::{Failure as FailedOperation, TransitionState, TransitionStatus};
 
-use super::super::output::print_message;
+use super::super::output::print_warning;
 use super::super::{CommandError, handover_gate};
 use super::events::counted;
 use super::health::StatusReport;
@@ -37,7 +37,7 @@ pub(in super::super) struct StatusArgs {
 
 impl StatusArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
-        handover_gate::warning().into_iter().for_each(print_message);
+        handover_gate::warning().into_iter().for_each(print_warning);
         if self.watch {
             return watch::watch(daemon);
         }

@@ -9,7 +9,7 @@ use pengine_control::{ClientError, Event, Happening};
 use pengine_host::monitor::screen;
 
 use super::super::CommandError;
-use super::super::output::print_message;
+use super::super::output::print_note;
 use super::events::{event_connection, line};
 use super::health::StatusReport;
 use super::status::text;
@@ -46,7 +46,7 @@ pub(super) fn watch(daemon: &Daemon) -> Result<(), CommandError> {
         newest.drain(..newest.len().saturating_sub(MAX_EVENTS));
     }
     // The last state stays on the screen, so say why it doesn't change any more.
-    print_message("the daemon has exited");
+    print_note("the daemon has exited");
     Ok(())
 }
 

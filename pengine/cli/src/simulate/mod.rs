@@ -21,7 +21,7 @@ use self::files::OutputFiles;
 use self::output::{OutputWriter, SimulationOutput, texts, unwritable};
 use self::profile::profile;
 use super::input::Source;
-use super::output::{ignore_closed_pipe, print_message, write_chunks};
+use super::output::{ignore_closed_pipe, print_warning, write_chunks};
 use super::pasted::is_lone_configuration;
 use super::socket::SocketArg;
 use super::{CommandError, Then, command_line, real_now, status};
@@ -92,10 +92,10 @@ fn execute(args: &SimulateArgs, as_document: bool, socket: &SocketArg, then: The
         && pengine::cib::parse_epoch_seconds(text, real_now()).is_none()
     {
         // Pacemaker silently uses the current time here (SIM-40).
-        print_message(&format!("--set-datetime: '{text}' is not a date like '2026-11-24 15:30:00Z'; using the current time"));
+        print_warning(format!("--set-datetime: '{text}' is not a date like '2026-11-24 15:30:00Z'; using the current time"));
     }
     for name in args.unknown_operations() {
-        print_message(&format!("--op-fail: '{name}' doesn't end with an operation such as _start or _monitor, so nothing fails"));
+        print_warning(format!("--op-fail: '{name}' doesn't end with an operation such as _start or _monitor, so nothing fails"));
     }
     let source = args.source(socket)?;
     let text = source.read_text()?;

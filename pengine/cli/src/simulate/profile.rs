@@ -10,7 +10,7 @@ use pengine::simulate::EffectiveTime;
 use pengine::{Settings, schedule};
 
 use super::super::input::Source;
-use super::super::output::print_message;
+use super::super::output::print_warning;
 use super::super::{CommandError, real_now, status};
 
 /// Options of a profiling run.
@@ -40,7 +40,7 @@ pub(super) fn profile(options: &ProfileOptions<'_>) -> Result<(Page, Vec<Timing>
                 page.item(format_args!("Testing {} ... {seconds:.2} secs", file.display()));
                 timings.push(Timing { file: file.display().to_string(), seconds });
             }
-            Err(failure) => print_message(&format!("left out: {}", failure.message)),
+            Err(failure) => print_warning(format!("left out: {}", failure.message)),
         }
     }
     page.end();

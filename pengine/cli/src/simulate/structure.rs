@@ -3,7 +3,7 @@
 use pengine::check::{Finding, check_structure};
 use pengine::report::Chunk;
 
-use super::super::output::print_message;
+use super::super::output::print_error;
 use super::super::{CommandError, status};
 
 /// How many mistakes are shown.
@@ -13,7 +13,7 @@ const SHOWN: usize = 10;
 pub(super) fn refuse(text: &str, name: &str) -> Result<(), CommandError> {
     let found = find(text);
     let Some(first) = found.first() else { return Ok(()) };
-    found.iter().take(SHOWN).for_each(|finding| print_message(&describe(finding, name)));
+    found.iter().take(SHOWN).for_each(|finding| print_error(describe(finding, name)));
     let count = if found.len() == 1 { "a mistake".to_owned() } else { format!("{} mistakes", found.len()) };
     let place = first.place.line;
     let problem = format_args!("--strict refuses {name}: its structure has {count}, the first in line {place}");

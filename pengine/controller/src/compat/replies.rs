@@ -1,8 +1,10 @@
 //! Turns answers into the released replies.
 
-use pengine_control::{Refusal, Reply, ReplyDetails, WithFields};
+use pengine_control::{Reply, ReplyDetails, WithFields};
 
-use crate::core::{Address, Answer, forecast_text};
+use crate::core::{Address, Answer};
+use crate::forecast::forecast_text;
+use crate::rejection::Rejection;
 use crate::verdict;
 
 /// How the text of a plan begins that is a whole reply.
@@ -19,8 +21,8 @@ pub fn reply_for(address: Address, answer: Answer) -> Reply {
         Answer::Following => return Reply::Following,
         Answer::Changed(version) => return Reply::Changed { version },
         Answer::Agent(answer) => return Reply::Agent(answer),
-        Answer::Stuck(stuck) => return Reply::Refused(Refusal::Invalid { reason: stuck.to_string() }),
-        Answer::Refused(refusal) => return Reply::Refused(refusal),
+        Answer::Stuck(stuck) => return Reply::Refused(Rejection::Stuck(stuck).into()),
+        Answer::Refused(refusal) => return Reply::Refused(refusal.into()),
         Answer::Document { xml, version, forecast: None } => return Reply::Cib { xml, version },
         Answer::Document { xml, version, forecast: Some(forecast) } => {
             details.forecast = Some(*forecast);

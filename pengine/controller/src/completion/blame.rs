@@ -20,6 +20,25 @@ pub(super) enum Weight {
     Warning,
 }
 
+/// An issue after a change.
+#[derive(Clone, Copy)]
+struct Case<'i> {
+    issue: &'i Issue,
+    subject: &'i str,
+    /// It continues no issue from before, and the change concerns its subject.
+    is_caused: bool,
+}
+
+impl Case<'_> {
+    fn warning_if(self, is_due: bool) -> Option<Weight> {
+        (is_due && self.issue.level == Level::Problem).then_some(Weight::Warning)
+    }
+
+    fn miss_if_caused(self) -> Option<Weight> {
+        self.is_caused.then_some(Weight::Miss)
+    }
+}
+
 pub(super) struct Blame<'a> {
     expectation: &'a Expectation,
     after: &'a ClusterStatus,
@@ -64,39 +83,55 @@ impl<'a> Blame<'a> {
         self.cleaned.contains_key(name) || self.concerned.as_ref().is_none_or(|concerned| concerned.contains(name))
     }
 
-    /// None if the issue has nothing to do with the change.
+    /// None if the issue has nothing to do with the change. NODE-58 has the table.
     pub(super) fn weight(&self, issue: &Issue) -> Option<Weight> {
-        let subject = base_name(issue.subject());
-        let mut earlier = self.old.get(issue.subject()).into_iter().flatten();
-        let is_new = !earlier.any(|old| is_same(old, issue));
-        let is_caused = is_new && self.concerns(subject);
-        let warning = |is_due: bool| (is_due && issue.level == Level::Problem).then_some(Weight::Warning);
+        let is_new = !self.old.get(issue.subject()).into_iter().flatten().any(|old| is_same(old, issue));
+        let case = Case { issue, subject: base_name(issue.subject()), is_caused: is_new && self.concerns(issue.subject()) };
+        if issue.level == Level::Note {
+            return None;
+        }
+        if self.fences_without_quorum() {
+            return case.warning_if(is_new);
+        }
         match issue.what.category() {
-            _ if issue.level == Level::Note => None,
-            ProblemKind::Other => warning(is_new),
-            _ if self.fences_without_quorum() => warning(is_new),
-            // Its agent may need a while to choose a primary.
-            _ if matches!(
-                issue.shortfall(),
-                Some(Shortfall { wanted: Wanted::Primary, hindrance: Hindrance::NoPromotionScore(_), .. })
-            ) =>
-            {
-                warning(is_caused)
-            }
-            // A ban or a standby has reached its goal even if it leaves a resource no node.
-            ProblemKind::StoppedResource if is_caused && edits(self.expectation) => Some(Weight::Miss),
-            ProblemKind::StoppedResource => warning(is_caused || self.cleaned.contains_key(subject)),
-            ProblemKind::BlockedResource if self.shows_after_maintenance(issue) => None,
-            ProblemKind::BlockedResource if self.asks_for_no_action() || self.is_held_follower(issue) => warning(is_caused),
-            ProblemKind::BlockedResource if self.asked.contains(subject) => Some(Weight::Miss),
+            ProblemKind::Other => case.warning_if(is_new),
+            ProblemKind::StoppedResource => self.of_stopped(case),
+            ProblemKind::BlockedResource => self.of_blocked(case),
             _ if self.outlasts_cleanup(issue) => Some(Weight::Miss),
             // Failed operations are judged by themselves. A failed monitor is none of the change, but its recovery is downtime.
-            ProblemKind::FailedResource => warning(is_new || self.has_lost(subject)),
-            // An old probe that found no agent shows only once the resource is stopped.
-            ProblemKind::NotInstalled if self.ran(subject) && self.view.is_told_to_stop(subject) => None,
-            ProblemKind::NotInstalled if !is_caused => warning(self.has_lost(subject)),
-            _ => is_caused.then_some(Weight::Miss),
+            ProblemKind::FailedResource => case.warning_if(is_new || self.has_lost(case.subject)),
+            ProblemKind::NotInstalled => self.of_missing_agent(case),
+            _ => case.miss_if_caused(),
         }
+    }
+
+    fn of_stopped(&self, case: Case<'_>) -> Option<Weight> {
+        // Its agent may need a while to choose a primary.
+        if let Some(Shortfall { wanted: Wanted::Primary, hindrance: Hindrance::NoPromotionScore(_), .. }) = case.issue.shortfall()
+        {
+            return case.warning_if(case.is_caused);
+        }
+        // A ban or a standby has reached its goal even if it leaves a resource no node.
+        let miss = case.miss_if_caused().filter(|_| edits(self.expectation));
+        miss.or_else(|| case.warning_if(case.is_caused || self.cleaned.contains_key(case.subject)))
+    }
+
+    fn of_blocked(&self, case: Case<'_>) -> Option<Weight> {
+        if self.shows_after_maintenance(case.issue) {
+            None
+        } else if self.asks_for_no_action() || self.is_held_follower(case.issue) {
+            case.warning_if(case.is_caused)
+        } else {
+            (case.is_caused || self.asked.contains(case.subject) || self.outlasts_cleanup(case.issue)).then_some(Weight::Miss)
+        }
+    }
+
+    fn of_missing_agent(&self, case: Case<'_>) -> Option<Weight> {
+        // An old probe that found no agent shows only once the resource is stopped.
+        if self.ran(case.subject) && self.view.is_told_to_stop(case.subject) {
+            return None;
+        }
+        case.miss_if_caused().or_else(|| case.warning_if(self.has_lost(case.subject)))
     }
 
     /// Such a fencing or confirmation is carried out, although nothing can be recovered after it.

@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use pengine::{Cib, CibError};
-use pengine_control::{Event as ClusterEvent, Refusal};
+use pengine_control::Event as ClusterEvent;
 use serde::{Deserialize, Serialize};
 
 use super::{Clock, Controller, Error, Input, Notice, State, Time};
 use crate::core::{Address, Answer, Ask, Call, Checks, Core, CoreInput, RequestId, Settings, Terms};
+use crate::rejection::Rejection;
 
 /// Something for the clients of a socket.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -26,7 +27,7 @@ pub(super) struct Clients {
     /// None without a socket.
     messages: Option<VecDeque<Message>>,
     /// The controller's own request that is being made, and its refusal.
-    own: Option<(RequestId, Option<Refusal>)>,
+    own: Option<(RequestId, Option<Rejection>)>,
 }
 
 impl Clients {

@@ -4,6 +4,7 @@ use pengine::config::ConfigError;
 use pengine_control::Refusal;
 
 use super::JobId;
+use crate::rejection::Rejection;
 
 /// Why a controller refuses something. It has changed nothing then.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -52,8 +53,8 @@ impl Error {
         Self::Refused(reason.to_string())
     }
 
-    pub(super) fn of(refusal: Refusal) -> Self {
-        match refusal {
+    pub(super) fn of(rejection: Rejection) -> Self {
+        match rejection.into() {
             Refusal::Unknown { what, id, .. } if what == "node" => Self::UnknownNode(id),
             Refusal::Unknown { what, id, .. } if what == "resource" => Self::UnknownResource(id),
             Refusal::Invalid { reason } => Self::Refused(reason),

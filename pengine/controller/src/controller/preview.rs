@@ -24,7 +24,7 @@ impl Controller {
     /// The controller would refuse the change, at once or later.
     pub fn preview(&self, change: &Change) -> Result<Preview, Error> {
         let call = own_call(self.state.ask_for(change.clone())?);
-        let mut rehearsal = Rehearsal::of(&self.state.core).following_nodes();
+        let mut rehearsal = Rehearsal::of(&self.state.core).following_nodes().keeping_attributes();
         rehearsal.call(call).map_err(Error::of)?;
         Ok(Preview { status: Status::of(&rehearsal.core), work: rehearsal.work })
     }

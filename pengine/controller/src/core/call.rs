@@ -1,13 +1,13 @@
 //! What people, agents and programs ask of the core, and what it answers.
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, Aim, Change, ClusterStatus, FenceAction, Forecast, Lifetime, NodeChange, Refusal, ResourceChange,
-    Version,
+    AgentAnswer, AgentRequest, Aim, Change, ClusterStatus, FenceAction, Forecast, Lifetime, NodeChange, ResourceChange, Version,
 };
 use serde::{Deserialize, Serialize};
 
 use super::change::Move;
-use super::{Checks, RequestId, Requester, StuckRemoval};
+use super::{Checks, RequestId, Requester};
+use crate::rejection::{Rejection, StuckRemoval};
 use crate::verdict::Verdict;
 
 /// A request with all that belongs to it.
@@ -189,7 +189,7 @@ pub enum Answer {
     Agent(AgentAnswer),
     /// The change is refused, because what it removes did not stop.
     Stuck(StuckRemoval),
-    Refused(Refusal),
+    Refused(Rejection),
 }
 
 impl Call {
@@ -270,10 +270,10 @@ impl Address {
 impl Answer {
     /// Why the call was refused, if it was.
     #[must_use]
-    pub fn refusal(&self) -> Option<Refusal> {
+    pub fn refusal(&self) -> Option<Rejection> {
         match self {
-            Self::Refused(refusal) => Some(refusal.clone()),
-            Self::Stuck(stuck) => Some(Refusal::Invalid { reason: stuck.to_string() }),
+            Self::Refused(rejection) => Some(rejection.clone()),
+            Self::Stuck(stuck) => Some(Rejection::Stuck(stuck.clone())),
             _ => None,
         }
     }

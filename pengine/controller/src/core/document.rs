@@ -19,6 +19,7 @@ use super::status_change::{QUORUM_PANIC, SHUTDOWN_LOCK, StatusChange, histories_
 use super::tickets::replace_tickets;
 use super::unsupported::{Unsupported, unsupported};
 use super::{Attributes, Author, Member, StateChange};
+use crate::verdict::{VERSION, version_of};
 
 /// The prefixes of attributes that count failures and keep their times.
 const FAILURES: [&str; 2] = ["fail-count-", "last-failure-"];
@@ -28,9 +29,6 @@ const MIN_UPDATES: usize = 5_000;
 
 /// Attributes of the root element that belong to the state.
 const STATE: [&str; 3] = ["have-quorum", "dc-uuid", QUORUM_PANIC];
-
-/// Attributes of the root element that have the version.
-const VERSION: [&str; 3] = ["admin_epoch", "epoch", "num_updates"];
 
 /// Attributes of the root element that say when, where, with what program and by whom the configuration was changed last.
 const LAST_CHANGE: [&str; 4] = ["cib-last-written", "update-origin", "update-client", "update-user"];
@@ -505,14 +503,6 @@ pub(super) fn is_bookkeeping(name: &str) -> bool {
 
 pub(super) fn is_status(element: ElementRef<'_>) -> bool {
     element.name() == "status" && element.parent().is_some_and(|parent| parent.parent().is_none())
-}
-
-/// The version in the attributes of a document.
-#[must_use]
-pub fn version_of(cib: &Cib) -> Version {
-    let number = |name| cib.root().attr(name).and_then(|text| text.parse().ok()).unwrap_or(0);
-    let [admin_epoch, epoch, num_updates] = VERSION.map(number);
-    Version { admin_epoch, epoch, num_updates }
 }
 
 fn set_version(cib: &mut Cib, version: Version) {

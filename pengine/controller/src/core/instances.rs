@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::Cib;
-use pengine::cib::ElementRef;
+use pengine::cib::{ElementRef, TieGraph, TieKind, makes_node};
 use pengine::report::document::PrimitiveStatus;
 
 use super::context::Context;
@@ -37,24 +37,12 @@ impl Context {
 /// The primitives with their groups and clones, and the other members of these. None if resources refer to each other, or if nodes
 /// depend on resources.
 fn related<'c>(primitives: &BTreeSet<&'c str>, documents: [&'c Cib; 2]) -> Option<BTreeSet<&'c str>> {
-    let mut related = primitives.clone();
-    for top in documents.into_iter().filter_map(Cib::resources).flat_map(ElementRef::children) {
-        if top.descendants().any(concerns_others) {
-            return None;
-        }
-        let ids = || top.descendants().filter_map(ElementRef::id);
-        if ids().any(|id| primitives.contains(id)) {
-            related.extend(ids());
-        }
+    let mut elements = documents.into_iter().filter_map(Cib::resources).flat_map(ElementRef::descendants);
+    if elements.any(|element| makes_node(element) || element.attr("id-ref").is_some()) {
+        return None;
     }
-    Some(related)
-}
-
-fn concerns_others(element: ElementRef<'_>) -> bool {
-    element.name() == "bundle"
-        || element.attr("id-ref").is_some()
-        || element.attr("type") == Some("remote")
-        || element.attr("name") == Some("remote-node")
+    let family = |cib: &'c Cib| TieGraph::of(cib.root(), |kind| kind == TieKind::Whole).reach(primitives.iter().copied());
+    Some(documents.into_iter().flat_map(family).collect())
 }
 
 /// Whether an element is the configuration or a history of a resource that is not among these.

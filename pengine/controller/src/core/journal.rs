@@ -1,5 +1,5 @@
 //! Keeps the inputs of decisions. Each request of a person is in an input of its own, also if no action follows from it. Each failure,
-//! fencing and departure of a node is in one, too.
+//! fencing and departure of a node is in one, too, and so is the state in which the cluster comes to rest after that.
 
 use std::collections::BTreeSet;
 
@@ -30,6 +30,12 @@ pub(super) struct Journal {
     /// later input would give the wrong time.
     #[serde(rename = "has_failure")]
     has_event: bool,
+    /// The last input has a plan, so none shows what became of that.
+    #[serde(default)]
+    has_open_plan: bool,
+    /// The cluster has not come to rest since the last event.
+    #[serde(default)]
+    is_recovering: bool,
     /// The configuration of the last input.
     last: Option<Version>,
     #[serde(skip)]
@@ -51,7 +57,7 @@ impl Journal {
     }
 
     pub(super) fn note_event(&mut self) {
-        self.has_event = true;
+        (self.has_event, self.is_recovering) = (true, true);
     }
 
     /// Whether a request or an event is in no input yet.
@@ -83,6 +89,7 @@ pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option
     if context.journal.is_off {
         return;
     }
+    context.journal.has_open_plan = transition != NO_TRANSITION;
     let mut attributes = context.journal.take_attributes(context.document.version());
     let crashed: Vec<&str> = awaited_daemons(context).into_keys().chain(probing.returned.iter().map(String::as_str)).collect();
     attributes.extend((!crashed.is_empty()).then(|| (Requested::CRASHED_DAEMONS, crashed.join(" "))));
@@ -92,6 +99,20 @@ pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option
         Some(cib) => InputWriter::default().write(cib, context.now.epoch_s, &attributes),
     };
     context.journal.inputs.push(TransitionInput { transition, parts });
+}
+
+/// Keeps what became of the last plan, unless an input shows that already. A cleanup is about to erase it, or it was a recovery.
+pub(super) fn record_outcome(context: &mut Context) {
+    if context.journal.has_open_plan {
+        keep_input(context, NO_TRANSITION, None, &Probing::default());
+    }
+}
+
+/// The cluster has nothing left to do.
+pub(super) fn record_rest(context: &mut Context) {
+    if std::mem::take(&mut context.journal.is_recovering) {
+        record_outcome(context);
+    }
 }
 
 /// Must come before a request takes effect. The input after it then differs from the one before it only by this request.

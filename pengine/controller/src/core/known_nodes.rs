@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef};
-use pengine_control::Refusal;
+
 use serde::{Deserialize, Serialize};
 
 use super::Membership;
 use super::change::Editor;
+use crate::rejection::Rejection;
 
 /// The attribute of a node that is to leave the configuration as soon as corosync's list no longer has it (NODE-4).
 pub const TO_BE_REMOVED: &str = "pengine-to-be-removed";
@@ -108,7 +109,7 @@ impl<'a> KnownNodes<'a> {
     /// # Errors
     ///
     /// A change has nodes that can't be part of the cluster.
-    pub(super) fn reconcile(&self, cib: &mut Cib, reconciliation: Reconciliation<'_>) -> Result<Vec<String>, Refusal> {
+    pub(super) fn reconcile(&self, cib: &mut Cib, reconciliation: Reconciliation<'_>) -> Result<Vec<String>, Rejection> {
         let mut corrections = Vec::new();
         if let Reconciliation::Change(before) = reconciliation {
             keep_marked(before, cib);
@@ -161,7 +162,7 @@ impl<'a> KnownNodes<'a> {
         cib: &mut Cib,
         reconciliation: Reconciliation<'_>,
         corrections: &mut Vec<String>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         for node in &self.nodes {
             let Some(name) = node.name else { continue };
             let mut same = entries(cib);
@@ -172,7 +173,7 @@ impl<'a> KnownNodes<'a> {
             let Some(first) = same.next() else { continue };
             for other in same {
                 if let Reconciliation::Change(_) = reconciliation {
-                    return Err(invalid(format!("two nodes are called {name}, with the ids '{}' and '{}'", first.id, other.id)));
+                    return Err(Rejection::DuplicateNode { name: name.to_owned(), ids: [first.id, other.id] });
                 }
                 corrections.push(format!("the configuration lists node {name} twice, so the two entries are merged"));
                 merge(cib, first.element, other.element);
@@ -194,7 +195,7 @@ impl<'a> KnownNodes<'a> {
         cib: &mut Cib,
         reconciliation: Reconciliation<'_>,
         corrections: &mut Vec<String>,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), Rejection> {
         let all = entries(cib);
         let mut taken: BTreeSet<&str> = BTreeSet::new();
         taken.extend(all.iter().filter_map(|entry| self.of_name(&entry.name)).map(|node| node.id));
@@ -229,19 +230,15 @@ impl<'a> KnownNodes<'a> {
                 Some(node) => {
                     let right = node.name.unwrap_or_default();
                     if let Reconciliation::Change(_) = reconciliation {
-                        return Err(invalid(format!("node '{name}' has the id {id}, which belongs to {right}")));
+                        return Err(Rejection::ForeignNodeId { name: name.clone(), id: id.clone(), owner: right.to_owned() });
                     }
                     corrections
                         .push(format!("node '{name}' is removed from the CIB, because its id {id} belongs to the node {right}"));
                     cib.tree_mut().remove(*element);
                 }
                 None if self.kind == Kind::All && !was_there => {
-                    let known: Vec<&str> = self.nodes.iter().map(|node| node.name.unwrap_or(node.id)).collect();
-                    return Err(invalid(format!(
-                        "node '{name}' can't be part of this cluster: corosync's list of nodes has only {}; add the \
-                         node to corosync.conf first, or leave it out",
-                        known.join(", ")
-                    )));
+                    let listed = self.nodes.iter().map(|node| node.name.unwrap_or(node.id).to_owned()).collect();
+                    return Err(Rejection::UnlistedNode { name: name.clone(), listed });
                 }
                 None => {}
             }
@@ -262,10 +259,6 @@ fn keep_marked(before: &Cib, cib: &mut Cib) {
             cib.tree_mut().add_copy(Some(nodes), node);
         }
     }
-}
-
-fn invalid(reason: String) -> Refusal {
-    Refusal::Invalid { reason }
 }
 
 /// The configured nodes that are cluster nodes, not remote nodes.

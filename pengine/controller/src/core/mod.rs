@@ -22,7 +22,6 @@ mod embedding;
 mod event;
 mod executor;
 mod fencing;
-mod forecast_text;
 mod input_writer;
 mod instances;
 mod invariants;
@@ -30,7 +29,6 @@ mod journal;
 mod known_nodes;
 mod load;
 mod members;
-mod name;
 mod obstacles;
 mod open_commands;
 mod operation;
@@ -41,6 +39,7 @@ mod process_exit;
 mod recording;
 mod recovery_trial;
 mod rehearsal;
+mod rehearsed_agents;
 mod remotes;
 mod restarted_primaries;
 mod saving;
@@ -64,7 +63,8 @@ use pengine::record::TicketStates;
 use pengine::{Cib, CibError};
 use serde::{Deserialize, Serialize};
 
-pub use acl::{DENIED_BY_ACLS, Requester, are_enabled as acls_are_enabled, may_follow};
+pub use crate::verdict::version_of;
+pub use acl::{Requester, are_enabled as acls_are_enabled, may_follow};
 pub use agent::*;
 pub use authority::Authority;
 pub use call::{Address, Answer, Ask, Author, Call, Caller, FenceRequest, Mode, OnStuckRemoval, Terms};
@@ -74,16 +74,11 @@ pub use change::Forget;
 pub use command::{Command, Digests, ReportSource, Work, WorkerReport};
 pub use configurator::SaveDemand;
 pub use configurator::guard::Checks;
-pub use configurator::stuck_removal::{StuckRemoval, Unstoppable, stops_before_removal};
 pub use corosync::{CorosyncState, HEARTBEAT_MS};
-pub use document::{DAEMON, Document, Draft, Primitives, base_name, section, version_of};
+pub use document::{DAEMON, Document, Draft, Primitives, base_name, section};
 pub use event::*;
 pub(crate) use fencing::split_fencing_key;
 pub use fencing::{ASK_AUTOMATIC, Banishment, HISTORY_SECTION, IS_AUTOMATIC, WATCHDOG_AGENT, lists, watchdog_problem};
-pub use forecast_text::{
-    connection_text, details_text, effect_text, forecast_text, kill_warnings, miss_heading, outcome_text, repair_warnings,
-    stop_warning, stopping_text,
-};
 pub use journal::NO_TRANSITION;
 pub(crate) use known_nodes::configured_nodes;
 pub use known_nodes::{NodeList, TO_BE_REMOVED};
@@ -246,6 +241,11 @@ impl Core {
         })
     }
 
+    /// Whether a transition or an operation is under way.
+    pub(crate) fn is_busy(&self) -> bool {
+        self.executor.is_busy(&self.context)
+    }
+
     /// When the next [`CoreInput::Tick`] is needed, in milliseconds of the clock of [`Now::monotonic_ms`].
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {
@@ -276,6 +276,9 @@ impl Core {
         self.executor.end_transitions(&mut self.context, &self.fencer);
         self.route();
         self.send(ConfiguratorInput::Continue);
+        if self.executor.is_settled(&self.context) {
+            journal::record_rest(&mut self.context);
+        }
         self.check_invariants();
         self.context.take_outputs()
     }

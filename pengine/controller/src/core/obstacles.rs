@@ -5,9 +5,10 @@ use std::fmt;
 use pengine::cib::ElementRef;
 use pengine::fencing::{FenceSetup, WatchdogObstacle, watchdog_timeout_ms};
 use pengine::{Cib, Settings};
-use pengine_control::{Problem, ProblemKind, Refusal};
+use pengine_control::{Problem, ProblemKind};
 
 use super::context::Context;
+use crate::rejection::Rejection;
 
 /// A part of a configuration that wouldn't work when it is needed.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -55,9 +56,9 @@ pub(super) fn in_cluster(context: &Context, cib: &Cib) -> Vec<Obstacle> {
 }
 
 /// Fails if a change of the configuration adds an obstacle.
-pub(super) fn check_new(context: &Context, changed: &Cib) -> Result<(), Refusal> {
+pub(super) fn check_new(context: &Context, changed: &Cib) -> Result<(), Rejection> {
     let new = in_cluster(context, changed).into_iter().find(|found| !in_cluster(context, context.document.cib()).contains(found));
-    new.map_or(Ok(()), |obstacle| Err(Refusal::Invalid { reason: format!("nothing was changed, because {obstacle}") }))
+    new.map_or(Ok(()), |obstacle| Err(Rejection::Obstacle(obstacle.to_string())))
 }
 
 impl Obstacle {

@@ -1,22 +1,25 @@
-//! Runs a copy of the core until it has settled, with agents that succeed unless they are known to fail.
+//! Runs a copy of the core until it has settled, with agents that do what their models say.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use pengine::Cib;
+use pengine::agent::{Activity, Reply};
 use pengine::record::ParameterDigest;
-use pengine::report::document::Role;
 use pengine::transition::Work;
-use pengine_control::Refusal;
 
+use super::attributes::update_attribute;
 use super::calls::answer_unrehearsed;
 use super::document::base_name;
 use super::fencing::failures::has_fence_devices_of;
 use super::members::restarts::awaited_daemons;
+use super::rehearsed_agents::{Place, RehearsedAgents, Update};
 use super::{
     Address, AgentCall, Answer, Call, CallEnd, CallResult, Command, Core, CoreInput, CoreOutput, Digests, Membership, Now,
     OnStuckRemoval, Operation, ReportSource, RequestId, StateChange, WorkerReport, command,
 };
-use crate::verdict::{hindrance_text, short_list};
+use crate::rejection::Rejection;
+use crate::verdict::hindrance_text;
+use pengine::wanted::Shortfall;
 
 /// How often time passes at most. Each time, the core has waited for a decision, a delay or a pause.
 const MAX_WAITS: usize = 200;
@@ -25,9 +28,6 @@ const MAX_WAITS: usize = 200;
 const CONNECTING_MS: u64 = 5_000;
 /// No real request has this number.
 const OWN: Address = Address { request: RequestId(u64::MAX), takes_details: false };
-
-/// A primitive and a node.
-pub(super) type Place = (String, String);
 
 /// A copy of a core, and the machines that it commands.
 #[derive(Debug)]
@@ -39,13 +39,13 @@ pub(crate) struct Rehearsal {
     pub(super) probed: BTreeMap<Place, bool>,
     /// The primitives whose recurring monitors it has started.
     pub(super) monitored: BTreeSet<String>,
-    /// What runs, and whether it is promoted.
-    active: BTreeMap<Place, bool>,
+    agents: RehearsedAgents,
+    sets_attributes: bool,
     /// The commands without a result, and whether they count as work.
     commands: VecDeque<(Command, bool)>,
     /// The attempts to connect that were under way at the beginning, and when they end.
     connecting: (Vec<Command>, u64),
-    refusal: Option<Refusal>,
+    refusal: Option<Rejection>,
     /// A change was refused, because what it removes would not stop.
     pub(super) has_stuck_removal: bool,
     /// The primitives that were told to stop before their removal.
@@ -60,19 +60,12 @@ pub(crate) struct Rehearsal {
     fenced: Vec<String>,
     /// The remote nodes whose connections fail to start.
     unreachable: Vec<String>,
-    /// The former primaries that their agents refuse to start.
-    refused: Vec<Place>,
+    /// The former primaries that their agents have refused to start.
+    pub(super) refused: Vec<Place>,
 }
 
 impl Rehearsal {
     pub(crate) fn of(core: &Core) -> Self {
-        // A failed instance that isn't blocked will stop anyway. A blocked one may well run.
-        let instances =
-            core.context.active_in(core.document().cib()).into_iter().filter(|instance| !instance.failed || instance.blocked);
-        let active = instances.flat_map(|instance| {
-            let (name, is_promoted) = (base_name(&instance.name).to_owned(), instance.role == Role::Promoted);
-            instance.nodes.into_iter().map(move |node| ((name.clone(), node.name), is_promoted))
-        });
         let fixed_parameters = core.document().histories().filter_map(|(_, history)| {
             let names = history.children().find_map(|entry| entry.attr("op-force-restart"))?;
             Some((base_name(history.id()?).to_owned(), names.split_whitespace().map(str::to_owned).collect()))
@@ -85,7 +78,8 @@ impl Rehearsal {
             work: Vec::new(),
             probed: BTreeMap::new(),
             monitored: BTreeSet::new(),
-            active: active.collect(),
+            agents: RehearsedAgents::of(&core.context),
+            sets_attributes: true,
             commands: others.into_iter().map(|command| (command, false)).collect(),
             connecting: (connecting, core.context.now.monotonic_ms.saturating_add(CONNECTING_MS)),
             refusal: None,
@@ -114,9 +108,9 @@ impl Rehearsal {
         Self { unreachable: remotes.to_vec(), ..self }
     }
 
-    /// Lets the agents refuse to start these former primaries.
-    pub(super) fn with_refused(self, refused: Vec<Place>) -> Self {
-        Self { refused, ..self }
+    /// Lets the agents set no attributes. Those of an embedder are not those that the models describe.
+    pub(crate) fn keeping_attributes(self) -> Self {
+        Self { sets_attributes: false, ..self }
     }
 
     /// Lets the daemons that the cluster waits for come back, with all services as they were. Returns their nodes.
@@ -179,7 +173,7 @@ impl Rehearsal {
     }
 
     /// Makes a call, and does all that follows from it.
-    pub(crate) fn call(&mut self, mut call: Call) -> Result<(), Refusal> {
+    pub(crate) fn call(&mut self, mut call: Call) -> Result<(), Rejection> {
         call.terms.needs_no_quorum = true;
         // The stops have to stay, so that the verdict can say what is in their way.
         if let OnStuckRemoval::Restore { .. } = call.terms.on_stuck_removal {
@@ -196,12 +190,15 @@ impl Rehearsal {
     }
 
     /// Does all that the core wants to do.
-    pub(super) fn settle(&mut self) -> Result<(), Refusal> {
+    pub(super) fn settle(&mut self) -> Result<(), Rejection> {
         for _ in 0..MAX_WAITS {
             self.refusal.take().map_or(Ok(()), Err)?;
-            while let Some((command, is_new)) = self.commands.pop_front() {
-                self.carry_out(command, is_new);
+            while !self.commands.is_empty() {
+                let commands = std::mem::take(&mut self.commands);
+                self.carry_out(commands);
             }
+            let dampened = std::mem::take(&mut self.agents.dampened);
+            self.set_attributes(dampened);
             let (connecting, end_ms) = &mut self.connecting;
             if !connecting.is_empty() && self.core.deadline().is_none_or(|next_ms| next_ms > *end_ms) {
                 self.commands.extend(connecting.drain(..).map(|command| (command, false)));
@@ -232,7 +229,7 @@ impl Rehearsal {
                 CoreOutput::Save { version, .. } => inputs.push(CoreInput::Saved(version, Ok(()))),
                 CoreOutput::StateChanged(change) => {
                     if let StateChange::Fenced { node: fenced } = *change {
-                        self.active.retain(|(_, node), _| *node != fenced);
+                        self.agents.switch_off(&fenced);
                         inputs.extend(self.loss_of_quorum(&fenced));
                     }
                 }
@@ -252,32 +249,37 @@ impl Rehearsal {
     }
 
     /// The refusal of a removal that was only rehearsed.
-    fn would_not_stop(&self, left: &BTreeSet<String>) -> Refusal {
+    fn would_not_stop(&self, left: &BTreeSet<String>) -> Rejection {
         let verdict = self.core.overview().verdict();
         let cause = verdict.issues().iter().find_map(|issue| {
             let shortfall = issue.shortfall().filter(|shortfall| left.contains(&shortfall.resource))?;
-            Some(hindrance_text(&shortfall.resource, &shortfall.hindrance)).filter(|text| !text.is_empty())
+            let Shortfall { resource, hindrance, .. } = shortfall.clone();
+            (!hindrance_text(&resource, &hindrance).is_empty()).then(|| Box::new((resource, hindrance)))
         });
-        let cause = cause.map_or_else(String::new, |cause| format!(", because {cause}"));
-        let reason = format!(
-            "{} would not stop{cause}. Nothing was changed. To remove it anyway, set its target-role to Stopped first, and then use --force",
-            short_list(left.iter().map(String::as_str))
-        );
-        Refusal::Invalid { reason }
+        Rejection::WouldNotStop { primitives: left.clone(), cause }
     }
 
-    fn carry_out(&mut self, command: Command, is_new: bool) {
-        let (work, result) = match &command.work {
-            // Nothing waits for a monitor with a start delay.
-            command::Work::Operation(operation) if operation.interval_ms > 0 && operation.start_delay_ms() > 0 => return,
-            command::Work::Operation(operation) => self.operate(operation),
-            command::Work::Fencing { call, .. } => self.fence(call, is_new),
-        };
-        // All else depends on a fencing, so it is listed even if it has begun.
-        self.work.extend(work.filter(|work| is_new || matches!(work, Work::Fence { .. })));
-        let (node, source) = (command.node.clone(), ReportSource::Command(command));
-        let digests = Digests { restart: source.operation().and_then(|operation| self.restart_digest(operation)), secure: None };
-        self.handle(CoreInput::WorkerReported(Box::new(WorkerReport { node, number: 0, source, result, digests })));
+    /// Carries out commands that run at the same time. Agents set their attributes before they end (ATTR-6).
+    fn carry_out(&mut self, commands: VecDeque<(Command, bool)>) {
+        let mut reports = Vec::new();
+        for (command, is_new) in commands {
+            let (work, result) = match &command.work {
+                // Nothing waits for a monitor with a start delay.
+                command::Work::Operation(operation) if operation.interval_ms > 0 && operation.start_delay_ms() > 0 => continue,
+                command::Work::Operation(operation) => self.operate(operation),
+                command::Work::Fencing { call, .. } => self.fence(call, is_new),
+            };
+            // All else depends on a fencing, so it is listed even if it has begun.
+            self.work.extend(work.filter(|work| is_new || matches!(work, Work::Fence { .. })));
+            let (node, source) = (command.node.clone(), ReportSource::Command(command));
+            let restart = source.operation().and_then(|operation| self.restart_digest(operation));
+            reports.push(WorkerReport { node, number: 0, source, result, digests: Digests { restart, secure: None } });
+        }
+        // After a failure, the core begins nothing that waits for the other results.
+        reports.sort_by_key(|report| report.result.reason.is_empty());
+        for report in reports {
+            self.handle(CoreInput::WorkerReported(Box::new(report)));
+        }
     }
 
     /// What a node would report from the agent's meta-data. The histories show which parameters need a restart.
@@ -291,30 +293,42 @@ impl Rehearsal {
         let Operation { action, resource, node, .. } = operation;
         let work = Work::of_operation(action, resource, node, |name| operation.meta(name));
         let place = (base_name(resource).to_owned(), node.clone());
-        match work {
-            Work::Monitor { .. } => {
-                let found = self.active.get(&place).copied();
-                self.monitored.extend((!operation.is_probe()).then(|| place.0.clone()));
-                self.probed.extend(operation.is_probe().then_some((place, found.is_some())));
-                // A failed instance that the cluster leaves running is taken to have recovered.
-                let expected = || operation.role().map_or(0, |role| if is_promoted(role) { 8 } else { 0 });
-                let is_wanted = !operation.is_probe() && operation.role() != Some("Stopped");
-                let status =
-                    found.map_or_else(|| if is_wanted { expected() } else { 7 }, |promoted| if promoted { 8 } else { 0 });
-                return (None, exited(status));
-            }
-            // Neither the refused start nor the stop that cleans up after it changes what runs.
-            Work::Start { .. } if self.refused.contains(&place) => {
-                return (None, CallResult { reason: "the agent refuses to start a former primary".to_owned(), ..exited(1) });
-            }
-            Work::Stop { .. } if self.refused.contains(&place) && !self.active.contains_key(&place) => return (None, exited(0)),
-            Work::Start { .. } if self.unreachable.contains(resource) => return (Some(work), exited(1)),
-            Work::Start { .. } | Work::MigrateFrom { .. } | Work::Demote { .. } => drop(self.active.insert(place, false)),
-            Work::Promote { .. } => drop(self.active.insert(place, true)),
-            Work::Stop { .. } | Work::MigrateTo { .. } => drop(self.active.remove(&place)),
-            _ => {}
+        if matches!(work, Work::Start { .. }) && self.unreachable.contains(resource) {
+            return (Some(work), exited(1));
         }
-        (Some(work), exited(0))
+        // Neither a refused start nor the stop that cleans up after it changes what runs.
+        let is_cleanup = self.refused.contains(&place) && !self.agents.is_active(&place);
+        match self.agents.answer(operation) {
+            Reply::Found(activity) if operation.is_probe() => {
+                self.probed.insert(place, activity != Activity::Stopped);
+                (None, exited(Reply::Found(activity).exit_status()))
+            }
+            // A failed instance that the cluster leaves running is taken to have recovered.
+            Reply::Found(activity) => {
+                self.monitored.insert(place.0);
+                let has_recovered = activity == Activity::Stopped && operation.role() != Some("Stopped");
+                (None, exited(if has_recovered { operation.expected } else { Reply::Found(activity).exit_status() }))
+            }
+            Reply::Done => {
+                if self.sets_attributes {
+                    let updates = self.agents.attributes(&self.core.context, operation);
+                    self.set_attributes(updates);
+                }
+                (Some(work).filter(|_| !is_cleanup), exited(0))
+            }
+            refusal => {
+                self.refused.extend((!is_cleanup).then_some(place));
+                (None, CallResult { reason: refusal.reason().unwrap_or_default().to_owned(), ..exited(refusal.exit_status()) })
+            }
+        }
+    }
+
+    fn set_attributes(&mut self, updates: Vec<Update>) {
+        for Update { node, name, value } in updates {
+            let update = |core: &mut Core| update_attribute(&mut core.context, &node, &name, value.as_deref(), false, None);
+            let outputs = self.core.step(self.core.context.now, update);
+            self.follow(outputs);
+        }
     }
 
     fn fence(&mut self, call: &AgentCall, is_new: bool) -> (Option<Work>, CallResult) {
@@ -335,12 +349,12 @@ impl Rehearsal {
         let starts = self.work.iter().filter(|work| matches!(work, Work::Start { .. }));
         let started: BTreeSet<(&str, &str)> =
             starts.filter_map(|work| Some((base_name(work.resource()?), work.node()))).collect();
-        self.active.keys().filter(move |(primitive, node)| !started.contains(&(primitive.as_str(), node.as_str())))
+        self.agents.active().filter(move |(primitive, node)| !started.contains(&(primitive.as_str(), node.as_str())))
     }
 
     /// The primitives that run.
     pub(super) fn running(&self) -> BTreeSet<&str> {
-        self.active.keys().map(|(primitive, _)| primitive.as_str()).collect()
+        self.agents.active().map(|(primitive, _)| primitive.as_str()).collect()
     }
 }
 
@@ -348,10 +362,6 @@ impl Rehearsal {
 pub(super) fn attempt_to_connect(command: &Command) -> Option<&str> {
     let command::Work::Operation(operation) = &command.work else { return None };
     (operation.is_connection() && operation.action == "start" && operation.launcher().is_none()).then_some(&operation.resource)
-}
-
-fn is_promoted(role: &str) -> bool {
-    matches!(role, "Promoted" | "Master")
 }
 
 /// What a device that can fence each node answers to a question. None for a call that fences or unfences.

@@ -11,8 +11,8 @@ use serde::{Deserialize, Serialize};
 
 use super::StateChange;
 use super::context::Context;
-use super::name::RULE;
 use super::storable::check_ticket_attribute;
+use crate::rejection::Rejection;
 
 /// Whether this site has a ticket.
 const GRANTED: &str = "granted";
@@ -85,37 +85,32 @@ pub(super) fn takes_ticket_away(change: &StateChange) -> bool {
 }
 
 /// The change of the state that a request for a ticket means.
-pub(super) fn ticket_change(context: &Context, ticket: &str, change: &TicketChange) -> Result<StateChange, Refusal> {
+pub(super) fn ticket_change(context: &Context, ticket: &str, change: &TicketChange) -> Result<StateChange, Rejection> {
     let known = ticket_states(context.document.cib());
     let mut attributes = match change {
         TicketChange::Forget if !known.contains_key(ticket) => {
             let known: Vec<&str> = known.keys().map(String::as_str).collect();
             let known = if known.is_empty() { "none".to_owned() } else { known.join(", ") };
-            return Err(Refusal::Unknown { what: "ticket".to_owned(), id: ticket.to_owned(), known });
+            return Err(Refusal::Unknown { what: "ticket".to_owned(), id: ticket.to_owned(), known }.into());
         }
         TicketChange::Forget => return Ok(StateChange::Ticket { ticket: ticket.to_owned(), attributes: None }),
         TicketChange::Set { attributes } => attributes.clone(),
     };
     if !is_id(ticket) {
-        return Err(invalid(format!("'{ticket}' can't be the name of a ticket: {RULE}")));
+        return Err(Rejection::BadTicketName(ticket.to_owned()));
     }
     for (name, value) in &attributes {
         if name == "id" || !is_id(name) {
-            let reason = if name == "id" { "that name is reserved for the ticket's own id" } else { RULE };
-            return Err(invalid(format!("'{name}' can't be the name of a ticket's attribute: {reason}")));
+            return Err(Rejection::BadTicketAttribute(name.clone()));
         }
         check_ticket_attribute(name, value.as_deref().unwrap_or_default())?;
         let is_switch = matches!(name.as_str(), GRANTED | "standby");
         if let Some(value) = value.as_ref().filter(|value| is_switch && parse_bool(value).is_none()) {
-            return Err(invalid(format!("'{value}' is not a valid value for {name}; use true or false")));
+            return Err(Rejection::NotBoolean { name: name.clone(), value: value.clone() });
         }
     }
     if attributes.get(GRANTED).and_then(Option::as_deref).is_some_and(is_true) {
         attributes.entry(LAST_GRANTED.to_owned()).or_insert_with(|| Some(context.now.epoch_s.to_string()));
     }
     Ok(StateChange::Ticket { ticket: ticket.to_owned(), attributes: Some(attributes) })
-}
-
-fn invalid(reason: String) -> Refusal {
-    Refusal::Invalid { reason }
 }

@@ -205,11 +205,7 @@ impl Cluster {
             self.diary.elapsed += next.max(self.now).since(self.now);
             self.now = self.now.max(next);
             self.tell(Event::Tick);
-            while let Some(entry) = self.running.first_entry().filter(|entry| entry.key().0 <= self.now) {
-                let (job, failure) = entry.remove();
-                self.end_job(&job, failure);
-                self.listen();
-            }
+            self.end_jobs();
         }
         Err(Unrest::TooLong)
     }
@@ -253,7 +249,35 @@ impl Cluster {
         self.running.insert((self.now + time, job.id()), (job, failure));
     }
 
-    fn end_job(&mut self, job: &Job, failure: Option<End>) {
+    /// Ends the jobs whose time is over. Agents set their attributes before they end, and the controller hears bad news first.
+    fn end_jobs(&mut self) {
+        let mut ended = Vec::new();
+        while let Some(entry) = self.running.first_entry().filter(|entry| entry.key().0 <= self.now) {
+            let (job, failure) = entry.remove();
+            ended.push((self.act(&job, failure), job));
+        }
+        ended.sort_by_key(|(outcome, _)| {
+            matches!(outcome, Ok(Outcome::Done | Outcome::Running | Outcome::Promoted | Outcome::Stopped))
+        });
+        for (outcome, job) in ended {
+            self.end_job(&job, outcome);
+            self.listen();
+        }
+        let updates = self.agents.end_dampening(&self.controller);
+        self.update_attributes(updates);
+    }
+
+    fn update_attributes(&mut self, updates: Vec<Event>) {
+        for update in updates {
+            if !matches!(&update, Event::Attribute { node, name, .. } if self.attributes.contains_key(&(node.clone(), name.clone())))
+            {
+                self.tell(update);
+            }
+        }
+    }
+
+    /// Lets an agent do its work. An error is an exit status that the scenario asks for.
+    fn act(&mut self, job: &Job, failure: Option<End>) -> Result<Outcome, u8> {
         let (place, work) = (place_of(job), job.work());
         let outcome = match failure {
             None => Ok(self.agents.act(job)),
@@ -270,12 +294,13 @@ impl Cluster {
             // The node is online, because it has run the job.
             let _ = self.set_attribute(&place.1, &AgentAttribute::promotion_score(primitive).name, score.as_deref());
         }
-        for update in self.agents.update_attributes(job) {
-            if !matches!(&update, Event::Attribute { node, name, .. } if self.attributes.contains_key(&(node.clone(), name.clone())))
-            {
-                self.tell(update);
-            }
-        }
+        let updates = self.agents.update_attributes(job);
+        self.update_attributes(updates);
+        outcome
+    }
+
+    fn end_job(&mut self, job: &Job, outcome: Result<Outcome, u8>) {
+        let (place, work) = (place_of(job), job.work());
         if matches!(work, Work::Monitor { interval: Some(_), .. }) && !self.faults.waits_for_monitor(&place.0, &place.1) {
             self.watched.remove(&place);
         }

@@ -2,7 +2,7 @@
 
 use pengine_control::{Health, Problem, ProblemKind, ReplyDetails};
 
-use super::{Issue, IssueKind, Level, Remedy, Verdict};
+use super::{Issue, IssueKind, Level, Verdict};
 
 impl From<&Issue> for Problem {
     fn from(issue: &Issue) -> Self {
@@ -35,19 +35,15 @@ pub fn to_reply(verdict: &Verdict) -> (Health, ReplyDetails) {
     (Health { problems, failed_fencing: failed_fencing.collect(), local_copy: None }, details)
 }
 
-/// An issue that has only its sentences. Nodes and programs of all versions can read it.
-pub(crate) fn reported(problem: &Problem, is_note: bool) -> Issue {
-    let remedy = (!problem.remedy.is_empty()).then(|| Remedy::Reported(problem.remedy.clone()));
-    let what = IssueKind::Reported(problem.clone());
-    if is_note { Issue::note(what, remedy) } else { Issue::problem(what, remedy) }
-}
-
 /// The verdict in such a reply. An older daemon sends no values, and a newer one may send unknown ones. Then its sentences are used.
 #[must_use]
 pub fn from_reply(health: &Health, details: &ReplyDetails) -> Verdict {
     if let Some(Ok(verdict)) = details.verdict.clone().map(serde_json::from_value) {
         return verdict;
     }
-    let problems = health.problems.iter().map(|problem| reported(problem, problem.kind == ProblemKind::UnheededOption));
-    Verdict { issues: problems.chain(details.notes.iter().map(|note| reported(note, true))).collect() }
+    let problems = health.problems.iter().map(|problem| Issue::reported(problem, problem.kind == ProblemKind::UnheededOption));
+    Verdict {
+        issues: problems.chain(details.notes.iter().map(|note| Issue::reported(note, true))).collect(),
+        ..Verdict::default()
+    }
 }

@@ -232,6 +232,13 @@ impl Issue {
         Self { level: Level::Note, ..Self::problem(what, remedy) }
     }
 
+    /// An issue that has only its sentences. Nodes and programs of all versions can read it.
+    pub(crate) fn reported(problem: &Problem, is_note: bool) -> Self {
+        let remedy = (!problem.remedy.is_empty()).then(|| Remedy::Reported(problem.remedy.clone()));
+        let what = IssueKind::Reported(problem.clone());
+        if is_note { Self::note(what, remedy) } else { Self::problem(what, remedy) }
+    }
+
     /// What should happen and doesn't, if that is the issue.
     #[must_use]
     pub fn shortfall(&self) -> Option<&Shortfall> {

@@ -7,10 +7,12 @@ mod bans;
 pub mod compat;
 mod failures;
 mod issue;
+mod levels;
 mod of_cib;
 mod remedy;
 mod replicas;
 mod set_aside;
+mod status;
 mod text;
 
 use std::collections::BTreeSet;
@@ -22,6 +24,8 @@ pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub use remedy::{Remedy, TERMINATE};
 pub use set_aside::SET_ASIDE;
+pub(crate) use status::{VERSION, pending_word};
+pub use status::{status_of, version_of};
 pub(crate) use text::REPAIR_GUIDE;
 pub use text::{hindrance_text, last_attempts, short_list};
 
@@ -29,6 +33,8 @@ pub use text::{hindrance_text, last_attempts, short_list};
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Verdict {
     issues: Vec<Issue>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    starting: BTreeSet<String>,
 }
 
 impl Verdict {
@@ -57,6 +63,12 @@ impl Verdict {
     pub fn down(&self) -> BTreeSet<&str> {
         let is_down = |issue: &&Issue| matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Running, .. }));
         self.issues.iter().filter(is_down).map(Issue::subject).collect()
+    }
+
+    /// The primitives that run nowhere yet, and that the cluster is about to start.
+    #[must_use]
+    pub fn starting(&self) -> &BTreeSet<String> {
+        &self.starting
     }
 
     /// Keeps the issues for which a function returns true. It may change them.

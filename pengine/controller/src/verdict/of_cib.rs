@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::cib::{ElementRef, is_true};
+use pengine::cib::ElementRef;
 use pengine::explain::{Chain, Fact, Subject, chains};
 use pengine::fencing::FenceSetup;
 use pengine::report::document::{ClusterStatus, NodeStatus, NodeType, PrimitiveStatus, ResourceStatus};
-use pengine::wanted::{Assessment, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
-use pengine::{Cib, Objection, Settings, Snapshot, base_name};
+use pengine::wanted::{Assessment, Circumstances, Hindrance, Shortfall, Wanted};
+use pengine::{Cib, Settings, Snapshot, base_name};
 
-use super::{Aftermath, Issue, IssueKind, Level, Remedy, Verdict, absent_remotes, bans, failures, replicas};
+use super::{Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, levels, replicas};
 
 /// For how many issues causes are searched. Each search may visit the whole cluster.
 const MOST_EXPLANATIONS: usize = 20;
@@ -21,24 +21,25 @@ impl Verdict {
         let mut snapshot = Snapshot::read(cib, settings).with_all_failures();
         let (misses_device, status) = (snapshot.misses_fence_device(), snapshot.status());
         let unconnected = snapshot.unconnected_remotes();
-        let Assessment { mut shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, .. } =
+        let Assessment { mut shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, starting, .. } =
             Assessment::of(cib, settings, circumstances);
 
         absent_remotes::name_maintenance(&status, &mut shortfalls);
         let mut issues = failures::issues(cib, &status);
-        let failed: BTreeSet<String> = issues.iter().map(|issue| base_name(issue.subject()).to_owned()).collect();
         issues.extend(duplicates.into_iter().map(|duplicate| {
             let remedy = Remedy::Explain { resource: duplicate.resource.clone() };
             Issue::problem(IssueKind::Duplicate(duplicate), remedy)
         }));
-        if !cib.root().attr("have-quorum").is_some_and(is_true) {
+        if !super::status::has_quorum(cib) {
             issues.push(Issue::problem(IssueKind::NoQuorum { is_ignored: ignores_quorum }, Remedy::RestoreQuorum));
         }
         issues.extend(misses_device.then(|| no_fence_device(cib, &shortfalls)));
         issues.extend(disabled_fence_devices(cib, settings, &status));
-        issues.extend(of_nodes(&status));
-        issues.extend(unmet(shortfalls, &failed));
-
+        issues.extend(of_nodes(&status, &unconnected));
+        issues.extend(shortfalls.into_iter().map(|shortfall| {
+            let remedy = Remedy::against(&shortfall);
+            Issue::problem(IssueKind::Unmet(shortfall), remedy)
+        }));
         issues.extend(bans::without_failover(cib, settings, &status));
         issues.extend(passed_over.into_iter().map(|(resource, nodes)| {
             let remedy = Remedy::cleanup(&resource);
@@ -50,62 +51,21 @@ impl Verdict {
         issues.extend(super::set_aside::notes(cib));
         let ticket_note = |resource| Issue::note(IssueKind::MissingTicket { resource }, Remedy::ShowTickets);
         issues.extend(without_ticket.into_iter().map(ticket_note));
+        issues.extend(absent_remotes::issues(cib, &issues));
 
+        // The issues are complete. What follows sets their remedies, their explanations and their levels, each by itself.
         bans::offer_clearing(cib, settings, &mut issues);
-        absent_remotes::advise_starting(&status, &mut issues);
-        absent_remotes::name_unconnected(&unconnected, &mut issues);
-        explain(cib, settings, &mut issues);
-        name_missing_primaries(&mut issues);
-        absent_remotes::summarize(cib, &mut issues);
-        let mut verdict = Self::default();
+        absent_remotes::advise(&status, &unconnected, &mut issues);
+        let with_own_cause = explain(cib, settings, &mut issues);
+        levels::set(&mut issues, &unconnected, &with_own_cause);
+        let mut verdict = Self { starting, ..Self::default() };
         verdict.extend(issues);
         verdict
     }
 }
 
-/// The shortfalls as issues. `failed` has the primitives that are named for a failure already.
-fn unmet(shortfalls: Vec<Shortfall>, failed: &BTreeSet<String>) -> impl Iterator<Item = Issue> {
-    let mut corrected = BTreeSet::new();
-    shortfalls.into_iter().map(move |shortfall| {
-        let Shortfall { resource, wanted, hindrance } = &shortfall;
-        let has_failed = failed.contains(resource);
-        let level = match (wanted, hindrance) {
-            (_, Hindrance::NoFenceDevice) => Level::Implied,
-            // The resource runs well where it is.
-            (Wanted::Move(_), Hindrance::Fencing(_) | Hindrance::Held(_, Restraint::Failure)) => Level::Implied,
-            // Only the failure may make the scheduler want that, and the failure is a problem of its own.
-            (Wanted::Demotion(_), Hindrance::Held(_, Restraint::Failure)) => Level::Implied,
-            // The scheduler has changed its mind after a transition. Actions that are repeated in vain have an issue of their own.
-            (Wanted::Move(_) | Wanted::Promotion(_) | Wanted::Demotion(_) | Wanted::Restart(_), Hindrance::Postponed) => {
-                Level::Note
-            }
-            // The weightiest objection comes first.
-            (Wanted::Correction(node, _), _) if !corrected.insert((resource.clone(), node.clone())) => Level::Implied,
-            (Wanted::Correction(_, Objection::Parameters), _) => Level::Problem,
-            (_, Hindrance::Held(by, Restraint::Failure)) if by == resource && has_failed => Level::Implied,
-            (_, Hindrance::NoNode | Hindrance::Postponed) if has_failed => Level::Implied,
-            (_, Hindrance::Awaits(_)) if !wanted.is_outage() => Level::Note,
-            _ => Level::Problem,
-        };
-        let remedy = Remedy::against(&shortfall);
-        Issue { level, ..Issue::problem(IssueKind::Unmet(shortfall), remedy) }
-    })
-}
-
-/// The failure of an instance implies that there is no primary only if it says so, and not if it says that other instances run.
-fn name_missing_primaries(issues: &mut [Issue]) {
-    let runs_elsewhere = |issue: &&Issue| matches!(issue.what, IssueKind::Failed { aftermath: Aftermath::RunsElsewhere, .. });
-    let running: BTreeSet<String> =
-        issues.iter().filter(runs_elsewhere).map(|issue| base_name(issue.subject()).to_owned()).collect();
-    for issue in issues.iter_mut().filter(|issue| running.contains(issue.subject())) {
-        if matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Primary, hindrance: Hindrance::NoNode, .. })) {
-            issue.level = Level::Problem;
-        }
-    }
-}
-
-/// Adds the causes that `explain` names. That takes one plan.
-fn explain(cib: &Cib, settings: &Settings, issues: &mut [Issue]) {
+/// Adds the causes that `explain` names. That takes one plan. Returns the subjects whose cause is no failure.
+fn explain(cib: &Cib, settings: &Settings, issues: &mut [Issue]) -> BTreeSet<String> {
     fn subject(issue: &Issue) -> Option<Subject<'_>> {
         match &issue.what {
             IssueKind::UncleanNode { node, .. } | IssueKind::DueFencing { node } => Some(Subject::Node(node)),
@@ -114,18 +74,16 @@ fn explain(cib: &Cib, settings: &Settings, issues: &mut [Issue]) {
         }
     }
     let subjects: Vec<Subject<'_>> = issues.iter().filter_map(subject).take(MOST_EXPLANATIONS).collect();
-    if subjects.is_empty() {
-        return;
-    }
+    let mut with_own_cause = BTreeSet::new();
     // The only error is an unknown name, and these names are from the same document.
-    let Ok(found) = chains(cib, settings, &subjects) else { return };
+    let found = if subjects.is_empty() { Vec::new() } else { chains(cib, settings, &subjects).unwrap_or_default() };
     for (issue, chains) in issues.iter_mut().filter(|issue| subject(issue).is_some()).zip(found) {
-        // An old failure must not hide that something else keeps the resource down.
         if !chains.iter().any(|chain| matches!(chain.fact, Fact::Failure { .. }) && !chain.is_remark()) {
-            issue.level = Level::Problem;
+            with_own_cause.insert(issue.subject().to_owned());
         }
         issue.explanation = Chain::brief(&chains);
     }
+    with_own_cause
 }
 
 fn no_fence_device(cib: &Cib, shortfalls: &[Shortfall]) -> Issue {
@@ -147,9 +105,16 @@ fn disabled_fence_devices(cib: &Cib, settings: &Settings, status: &ClusterStatus
     (!nodes.is_empty()).then(|| Issue::problem(IssueKind::DisabledFenceDevices { devices, nodes }, remedy))
 }
 
-fn of_nodes(status: &ClusterStatus) -> impl Iterator<Item = Issue> {
+fn of_nodes(status: &ClusterStatus, unconnected: &[String]) -> impl Iterator<Item = Issue> {
     status.nodes.iter().filter_map(|state| {
         let node = state.name.clone();
+        // Such a node is probably alive, so confirming that it is off is no safe advice.
+        if state.unclean && !state.online && state.kind != NodeType::Guest && unconnected.contains(&node) {
+            return Some(Issue::problem(
+                IssueKind::UnconnectedRemote { node: node.clone() },
+                Remedy::ReachBeforeManaging { node },
+            ));
+        }
         if state.unclean {
             let remedy = (!state.online).then(|| Remedy::ConfirmOff { node: node.clone() });
             let what = if state.online {

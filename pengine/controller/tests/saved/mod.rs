@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use pengine::config::secs;
 use pengine_controller::{Change, Controller, Job, Outcome, Time};
 
-use crate::world::{Machines, World};
+use pengine_test_world::{Machines, World};
 
 const DIRECTORY: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/saved");
 
@@ -69,7 +69,7 @@ fn describe_cluster(cluster: &Controller) -> Vec<String> {
 /// Restores a controller, and lets it go on. Returns the record.
 fn carry_on(saved: &[u8], machines: Machines) -> String {
     let now = Time::from_secs(1_700_003_600);
-    let mut world = World { cluster: Controller::restore(saved, now).unwrap(), now, machines };
+    let mut world = World { jobs: 0, cluster: Controller::restore(saved, now).unwrap(), now, machines };
     let mut parts = vec![describe_machines(&world.machines), describe_cluster(&world.cluster)];
 
     let open: Vec<Job> = world.cluster.open_jobs().cloned().collect();

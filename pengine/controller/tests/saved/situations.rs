@@ -3,7 +3,7 @@
 use pengine::config::{Config, ConfigBuilder, Monitor, Promotion, Resource, Score, Ticket, promote, promoted, secs};
 use pengine_controller::{Change, Event};
 
-use crate::world::{NODES, World, three, vm};
+use pengine_test_world::{NODES, World, three, vm};
 
 type Situation = fn() -> World;
 

@@ -18,7 +18,7 @@ use pengine_controller::{Controller, Message, Time};
 use super::layout::{DEFAULTS, Layout, OPTIONS, Primitive, TICKET};
 use super::site::Place;
 use super::step::{Command, Setting};
-use crate::world::World;
+use pengine_test_world::World;
 
 /// Whether a change succeeds. The reason is only printed.
 pub type Verdict = Result<(), String>;

@@ -7,7 +7,7 @@ use pengine::transition::Work;
 use pengine_controller::{Controller, Event, Job, Outcome, Time};
 
 use super::layout::{LONGEST_INTERVAL, NODES};
-use crate::world::{Machines, World};
+use pengine_test_world::{Machines, World};
 
 /// Longer than any pause between two attempts, in seconds.
 const PATIENCE: u64 = 150;
@@ -49,7 +49,7 @@ pub struct Site {
 impl Site {
     pub fn new(cluster: Controller, now: Time) -> Self {
         let mut site = Self {
-            world: World { cluster, now, machines: Machines::default() },
+            world: World { jobs: 0, cluster, now, machines: Machines::default() },
             online: NODES.map(str::to_owned).into(),
             lost: BTreeSet::new(),
             unfenced: BTreeSet::new(),

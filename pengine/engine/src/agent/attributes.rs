@@ -1,5 +1,6 @@
-//! The node attributes that well-known agents set while all is well. Audits and simulated agents both go by them.
+//! The node attributes that well-known agents set while all is well.
 
+use super::model::Activity;
 use crate::cib::{NameValues, parse_integer};
 
 /// A node attribute that follows a resource.
@@ -8,38 +9,26 @@ pub struct AgentAttribute {
     /// Its name.
     pub name: String,
     /// Its value after a start or a demotion.
-    pub started: String,
+    pub(crate) started: String,
     /// The agent finds this value out. So a value that a node has had is a better guess.
-    pub(crate) is_measured: bool,
-    /// The cluster hears of a change only after some seconds.
-    pub(crate) is_dampened: bool,
+    is_measured: bool,
+    /// The cluster hears of a change only after some seconds. Simulations take that for the end of the transition.
+    pub is_dampened: bool,
     /// Its value after a promotion, if that changes it.
-    pub promoted: Option<&'static str>,
+    promoted: Option<&'static str>,
     /// What a stop does to it.
-    pub stopped: AfterStop,
+    stopped: AfterStop,
 }
 
 /// What a stop does to an attribute.
 #[derive(Debug, Clone)]
-pub enum AfterStop {
+enum AfterStop {
     /// It keeps its value.
     Stays,
     /// The agent removes it.
     Removed,
     /// It gets this value.
     Becomes(String),
-}
-
-impl AfterStop {
-    /// The value after a stop, or that there is none. Nothing if the stop doesn't change it.
-    #[must_use]
-    pub fn value(&self) -> Option<Option<&str>> {
-        match self {
-            Self::Stays => None,
-            Self::Removed => Some(None),
-            Self::Becomes(value) => Some(Some(value)),
-        }
-    }
 }
 
 impl AgentAttribute {
@@ -55,6 +44,40 @@ impl AgentAttribute {
     #[must_use]
     pub fn promotion_score(resource: &str) -> Self {
         Self::measured(format!("master-{resource}"), 10, AfterStop::Removed)
+    }
+
+    /// Whether it is a promotion score.
+    #[must_use]
+    pub fn is_score(&self) -> bool {
+        self.name.starts_with("master-")
+    }
+
+    /// The value for a node that has had none. A promotion score is guessed only if no instance has been active, or if the agent has
+    /// given scores to `others`. It is no higher than theirs, so that no guess takes the role from a primary.
+    #[must_use]
+    pub fn guess<'v>(&self, is_new: bool, others: impl Iterator<Item = &'v str>) -> Option<String> {
+        if is_new || !self.is_score() {
+            return Some(self.started.clone());
+        }
+        let lowest = others.filter_map(parse_integer).filter(|&score| score >= 0).min()?;
+        Some(lowest.min(parse_integer(&self.started)?).to_string())
+    }
+
+    /// The value for an instance that has come to an activity, or that there is none. Nothing if the agent leaves it as it is.
+    /// `known` is what the node has had.
+    #[must_use]
+    pub fn value<'v>(&'v self, activity: Activity, known: Option<&'v str>, guess: Option<&'v str>) -> Option<Option<&'v str>> {
+        // What a node has had in another role says nothing about this one.
+        let is_of_other_role =
+            |value: &str| Some(value) == self.promoted || matches!(&self.stopped, AfterStop::Becomes(off) if off == value);
+        let while_running = known.filter(|value| self.is_measured && !is_of_other_role(value)).or(guess);
+        match (activity, &self.stopped) {
+            (Activity::Running, _) => while_running.map(Some),
+            (Activity::Promoted, _) => self.promoted.or(while_running).map(Some),
+            (Activity::Stopped, AfterStop::Stays) => None,
+            (Activity::Stopped, AfterStop::Removed) => Some(None),
+            (Activity::Stopped, AfterStop::Becomes(value)) => Some(Some(value)),
+        }
     }
 
     /// What an OCF agent sets for a resource with these parameters, apart from a promotion score.

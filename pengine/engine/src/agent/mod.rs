@@ -9,6 +9,7 @@ mod attributes;
 mod check;
 mod connection;
 mod metadata;
+mod model;
 mod name;
 mod needs;
 mod parse;
@@ -17,12 +18,14 @@ mod time;
 
 pub use advice::{AdvisedOperation, advised_operations};
 #[doc(hidden)]
-pub use attributes::{AfterStop, AgentAttribute};
+pub use attributes::AgentAttribute;
 #[cfg(feature = "check")]
 pub use check::{AgentFinding, check};
 #[doc(hidden)]
 pub use connection::is_connection_agent;
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};
+#[doc(hidden)]
+pub use model::{Activity, AgentModel, DataLock, Instance, Reply};
 pub use name::{AgentClass, AgentName, AgentNameError};
 pub(crate) use needs::{Need, has_need};
 pub use parse::MetadataError;

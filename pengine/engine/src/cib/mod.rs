@@ -74,7 +74,7 @@ pub(crate) use setting_table::ON_FAIL;
 pub use setting_table::{CLONE_ATTRIBUTES, FENCE_PARAMETERS, META_ATTRIBUTES};
 pub(crate) use setting_table::{ELEMENT_ATTRIBUTES, RARE_ATTRIBUTES};
 #[doc(hidden)]
-pub use ties::{Tie, TieKind, tie};
+pub use ties::{RESOURCE_REFERENCES, Tie, TieGraph, TieKind, makes_node, names_in, resources_share_capacity};
 #[doc(hidden)]
 pub use tree::Element;
 #[doc(hidden)]

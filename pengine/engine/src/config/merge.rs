@@ -14,8 +14,6 @@ use crate::crm_language;
 
 /// The meta-attributes that commands set on a running cluster. An update must not start what somebody has stopped.
 const SWITCHES: [&str; 3] = ["target-role", "is-managed", "maintenance"];
-/// The attributes of constraints that name resources.
-const REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
 /// An instance needs a score to be promoted. A dependent that can't run on its node lowers that only to 1, so it must be well above.
 const PROMOTION_BONUS: i32 = 1000;
 
@@ -152,7 +150,7 @@ impl ConfigBuilder {
             }
         };
         for constraint in &mut constraints {
-            name_clone(&mut constraint.attributes, &REFERENCES);
+            name_clone(&mut constraint.attributes, &crate::cib::RESOURCE_REFERENCES);
             let members =
                 constraint.children.iter_mut().flat_map(|set| &mut set.children).filter(|part| part.name == "resource_ref");
             members.for_each(|member| name_clone(&mut member.attributes, &["id"]));

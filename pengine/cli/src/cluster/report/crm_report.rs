@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 use clap::{ArgAction, Parser};
 
-use super::super::super::output::print_message;
+use super::super::super::output::{print_error, print_warning};
 use super::super::super::socket::SocketArg;
 use super::super::super::status;
 use super::super::{ClusterArgs, ClusterCommand, DIRECTORY};
@@ -63,7 +63,7 @@ pub(crate) fn run_if_called_as_crm_report(arguments: &[OsString]) -> Option<Exit
     };
     // A pattern would silently mask nothing.
     if let Some(pattern) = tool.mask.iter().find(|name| name.contains(['.', '*', '|', '[', '^', '$']) && *name != "passw.*") {
-        print_message(&format!("-p takes the name of a parameter, and '{pattern}' is a pattern; repeat -p for each name"));
+        print_warning(format!("-p takes the name of a parameter, and '{pattern}' is a pattern; repeat -p for each name"));
         return Some(ExitCode::from(status::USAGE));
     }
     let CrmReport { output, dest, from, to, nodes, single_node, mask, .. } = tool;
@@ -71,7 +71,7 @@ pub(crate) fn run_if_called_as_crm_report(arguments: &[OsString]) -> Option<Exit
     let cluster =
         ClusterArgs { command: ClusterCommand::Report(report), dry_run: false, directory: DIRECTORY.into(), here: None };
     Some(ExitCode::from(cluster.run(&SocketArg::of(None)).unwrap_or_else(|error| {
-        print_message(&error.message);
+        print_error(&error.message);
         error.status
     })))
 }

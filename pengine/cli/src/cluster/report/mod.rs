@@ -12,7 +12,7 @@ use pengine_host::files::{Durability, NewFile};
 
 use self::bundle::{Bundle, CIB};
 use super::super::live::other_inputs::other_inputs;
-use super::super::output::print_message;
+use super::super::output::{print_note, print_warning};
 use super::super::socket::SocketArg;
 use super::super::time;
 use super::super::{CommandError, real_now, status};
@@ -78,7 +78,7 @@ impl ReportArgs {
         let readme = gaps.iter().fold(about, |text, gap| text + gap + "\n");
         let (names, mut bytes) = (SecretNames::default().with_marked(self.mask.iter().map(String::as_str)), Vec::new());
         for problem in bundle.write(&mut bytes, &root, &readme, names, now.unsigned_abs()).map_err(failed)? {
-            print_message(&problem);
+            print_warning(&problem);
         }
         file.write_parts(&[&bytes], Durability::Visible).map_err(failed)?;
         print_line(&format!(
@@ -139,7 +139,7 @@ struct Collection {
 impl Collection {
     /// Returns whether the machine could be reached.
     fn add(&mut self, Member { name, machine }: Member<'_>) -> bool {
-        print_message(&format!("collecting from {name}"));
+        print_note(format!("collecting from {name}"));
         let archive = machine
             .run("sh -s", format!("set -- {} {}\n{SCRIPT}", self.since, self.until).as_bytes())
             .map_err(|error| error.message);
@@ -180,7 +180,7 @@ impl Collection {
     }
 
     fn note_gap(&mut self, text: String) {
-        print_message(&text);
+        print_warning(&text);
         self.gaps.push(text);
     }
 }

@@ -8,12 +8,14 @@ use std::time::Instant;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::record::is_instance;
 use pengine_control::{Change, CibChange, Reply, Request, ResourceChange, ResourceStatus, Version, exit_status};
-use pengine_controller::core::{DAEMON, Unstoppable, stopping_text, stops_before_removal};
+use pengine_controller::core::DAEMON;
+use pengine_controller::forecast::stopping_text;
+use pengine_controller::rejection::{Unstoppable, stops_before_removal};
 
 use super::super::change::{ChangeArgs, Submission};
 use super::super::wait::Waiter;
 use super::super::{Daemon, unexpected_reply};
-use crate::output::print_message;
+use crate::output::print_note;
 use crate::{CommandError, status};
 
 /// For an older daemon, stops what runs and is missing in a new configuration, which was made from the version `base`.
@@ -74,7 +76,7 @@ pub(in super::super) fn stop_removed(
         None => {
             let mut told = forecast.clone().unwrap_or_default();
             told.stopped_first = Some(removed.clone());
-            print_message(&stopping_text(&told).unwrap_or_default());
+            print_note(stopping_text(&told).unwrap_or_default());
             let outcome = waiter.outcome(daemon).map(Result::err);
             let left = || removed_and_active(daemon, &before, new).map(|running| ids(running.iter()));
             match outcome.and_then(|trouble| Ok(why_not_stopped(&left()?, trouble, deadline))) {

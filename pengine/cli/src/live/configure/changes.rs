@@ -11,7 +11,7 @@ use pengine_host::agents::AgentCatalog;
 use serde_json::json;
 
 use super::super::super::input::Source;
-use super::super::super::output::{NewFile, print_message, print_stdout};
+use super::super::super::output::{NewFile, print_error, print_note, print_stdout};
 use super::super::super::{CommandError, language_errors, status};
 use super::super::preview::{Refuses, check_texts};
 use super::super::{Daemon, selection};
@@ -66,7 +66,7 @@ impl DeleteArgs {
         let others: Vec<&str> = removed.iter().filter(|id| !self.ids.contains(id)).map(String::as_str).collect();
         if !others.is_empty() {
             let verb = if self.edit.change.is_dry_run() { "would also remove" } else { "also removed" };
-            print_message(&format!("this {verb} {}", others.join(", ")));
+            print_note(format!("this {verb} {}", others.join(", ")));
         }
         Ok(())
     }
@@ -166,7 +166,7 @@ impl LoadArgs {
             if foreign != ForeignText::NoCommands || mode != LoadMode::Update {
                 return Err(CommandError::new(status::UNREADABLE, reason));
             }
-            print_message(&reason);
+            print_error(&reason);
         }
         load_text(document, &text, &source.name(), mode, &self.edit)
     }

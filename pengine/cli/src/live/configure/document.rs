@@ -12,7 +12,7 @@ use pengine_control::{Change, CibChange, Version};
 use pengine_host::time_zone::with_assumed_zone;
 
 use super::super::super::input::Source;
-use super::super::super::output::{NewFile, print_message, print_stdout, write_chunks};
+use super::super::super::output::{NewFile, print_note, print_stdout, write_chunks};
 use super::super::super::{CommandError, real_now, status};
 use super::super::change::Submission;
 use super::super::compat::stop_removed;
@@ -94,7 +94,7 @@ impl<'d> Document<'d> {
             }
             Self::File(path) => {
                 if !path.exists() {
-                    print_message(&format!("{} is a new file", path.display()));
+                    print_note(format!("{} is a new file", path.display()));
                 }
                 let failed = |error| {
                     CommandError::new(status::CANNOT_CREATE, format_args!("could not write '{}': {error}", path.display()))

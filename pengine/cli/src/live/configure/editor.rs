@@ -10,7 +10,7 @@ use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, load, remove, w
 use pengine_host::agents::AgentCatalog;
 use tempfile::{Builder, TempPath};
 
-use super::super::super::output::print_message;
+use super::super::super::output::print_note;
 use super::super::super::question::ask;
 use super::super::super::{CommandError, language_errors, status};
 use super::EditArgs;
@@ -46,7 +46,7 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
         run_editor(&draft).map_err(failed)?;
         let text = fs::read_to_string(&draft).map_err(failed)?;
         if text == before || text.trim().is_empty() {
-            print_message("nothing was changed");
+            print_note("nothing was changed");
             return Ok(());
         }
         let mut changed = cib.clone();

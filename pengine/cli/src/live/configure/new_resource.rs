@@ -9,7 +9,7 @@ use pengine::crm_language::{LoadMode, LoadOptions, load};
 use pengine::record::configured_remotes;
 use pengine_host::agents::{AgentCatalog, MetadataError, agent_of, is_own_agent, parameters_of};
 
-use super::super::super::output::print_message;
+use super::super::super::output::print_warning;
 use super::super::super::{CommandError, status};
 
 /// What to do with a new resource.
@@ -45,7 +45,7 @@ impl NewResource {
                 let is_added = self.force || meant.is_none() && may_be_elsewhere;
                 // When the text is loaded, an agent with a similar name is pointed out.
                 if !is_added || meant.is_none() {
-                    print_message(&problem);
+                    print_warning(&problem);
                 }
                 if is_added {
                     return Ok(text);
@@ -60,7 +60,7 @@ impl NewResource {
             matches!(finding, AgentFinding::Missing { .. }) && !self.force && resource.name() == "primitive"
         };
         if findings.iter().any(is_fatal) {
-            findings.iter().for_each(|finding| print_message(&finding.message(&agent)));
+            findings.iter().for_each(|finding| print_warning(finding.message(&agent)));
             let reason =
                 format!("{id} was not added; 'pengine agent show {agent}' explains the parameters, and --force adds it anyway");
             return Err(CommandError::new(status::USAGE, reason));

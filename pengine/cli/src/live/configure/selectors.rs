@@ -31,9 +31,7 @@ fn selected(cib: &EditableCib, word: &str) -> Vec<String> {
 
 /// Whether an element is a resource, contains it, or names it.
 fn mentions(element: ElementRef<'_>, id: &str) -> bool {
-    element
-        .descendants()
-        .any(|part| ["id", "rsc", "with-rsc", "first", "then"].into_iter().any(|name| part.attr(name) == Some(id)))
+    element.descendants().any(|part| part.id() == Some(id)) || pengine::cib::names_in(element).any(|name| name == id)
 }
 
 fn name_of(element: ElementRef<'_>) -> Option<&str> {

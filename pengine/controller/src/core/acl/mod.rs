@@ -22,6 +22,7 @@ use super::calls::outcome::document_after;
 use super::configurator::{ConfigurationChange, draft};
 use super::context::Context;
 use super::{Ask, Call, Draft, Mode, StateChange};
+use crate::rejection::{Rejection, SEE_CONFIGURATION};
 use rights::{Rights, Table};
 
 pub(super) use remotes::check_draft as check_draft_of_remote;
@@ -59,7 +60,7 @@ pub(super) enum Permitted {
 }
 
 /// Judges a call by the access control lists. If it replaces the document, adds the parts that the user couldn't see.
-pub(super) fn permit(context: &Context, call: &mut Call) -> Result<Permitted, Refusal> {
+pub(super) fn permit(context: &Context, call: &mut Call) -> Result<Permitted, Rejection> {
     if let Some(remote) = &call.by.remote {
         remotes::check_call(context, remote, call)?;
     }
@@ -88,7 +89,7 @@ fn add_hidden(context: &Context, rights: &Rights, change: &mut Change) {
 }
 
 /// The part of the outcome of some changes that a user may read. The user must be allowed to make the changes.
-fn check_outcome(context: &Context, requester: &Requester, rights: &Rights, changes: &[Change]) -> Result<Permitted, Refusal> {
+fn check_outcome(context: &Context, requester: &Requester, rights: &Rights, changes: &[Change]) -> Result<Permitted, Rejection> {
     let outcome = document_after(context, changes)?;
     let (before, after) = (context.document.cib(), outcome.cib());
     allow(before, after, requester)?;
@@ -99,7 +100,7 @@ fn check_outcome(context: &Context, requester: &Requester, rights: &Rights, chan
     Ok(Permitted::PartOf(Box::new(part)))
 }
 
-fn check_call(context: &Context, requester: &Requester, rights: &Rights, call: &Call) -> Result<Permitted, Refusal> {
+fn check_call(context: &Context, requester: &Requester, rights: &Rights, call: &Call) -> Result<Permitted, Rejection> {
     let cib = context.document.cib();
     let table = rights.table(cib)?;
     let needs = |is_allowed: bool, what: &str| {
@@ -158,27 +159,27 @@ fn check_call(context: &Context, requester: &Requester, rights: &Rights, call: &
 }
 
 /// Fails if a user may not make a change.
-pub(super) fn check_change(context: &Context, requester: &Requester, change: &Change) -> Result<(), Refusal> {
+pub(super) fn check_change(context: &Context, requester: &Requester, change: &Change) -> Result<(), Rejection> {
     match &state_changes_for(context, change)?[..] {
         [] => check_draft(context, requester, &draft(context, &ConfigurationChange::Command(change.clone()))?),
         states => check_states(context, requester, states),
     }
 }
 
-fn check_states(context: &Context, requester: &Requester, states: &[StateChange]) -> Result<(), Refusal> {
+fn check_states(context: &Context, requester: &Requester, states: &[StateChange]) -> Result<(), Rejection> {
     states.iter().try_for_each(|state| allow_change(context.document.cib(), &context.document.with(state), requester))
 }
 
 /// Fails if a user may not make the configuration of a draft.
-pub(super) fn check_draft(context: &Context, requester: &Requester, draft: &Draft) -> Result<(), Refusal> {
-    let after = context.document.with_draft(draft).map_err(|error| Refusal::Invalid { reason: error.to_string() })?;
+pub(super) fn check_draft(context: &Context, requester: &Requester, draft: &Draft) -> Result<(), Rejection> {
+    let after = context.document.with_draft(draft)?;
     allow_change(context.document.cib(), &after, requester)
 }
 
 /// Fails if a user may not raise the version without another change. The version is in the attributes of the root.
-pub(super) fn check_new_version(context: &Context, requester: &Requester, draft: &Draft) -> Result<(), Refusal> {
+pub(super) fn check_new_version(context: &Context, requester: &Requester, draft: &Draft) -> Result<(), Rejection> {
     let (cib, no_rights) = (context.document.cib(), Table::default());
-    let after = context.document.with_draft(draft).map_err(|error| Refusal::Invalid { reason: error.to_string() })?;
+    let after = context.document.with_draft(draft)?;
     let changes_an_element = comparison::forbidden(cib, &no_rights, &after, &no_rights).is_some();
     match Rights::of(cib, requester)? {
         Some(rights) if !changes_an_element && !rights.table(cib)?.may_write(cib.root().element_id()) => {
@@ -195,13 +196,13 @@ pub(super) fn check_new_version(context: &Context, requester: &Requester, draft:
 /// The lists don't allow it, or can't be used.
 pub fn may_follow(cib: &Cib, requester: &Requester) -> Result<(), Refusal> {
     match Rights::of(cib, requester)? {
-        Some(rights) if !may_see_state(cib, &rights.table(cib)?) => Err(forbidden(requester, SEE_STATE)),
+        Some(rights) if !may_see_state(cib, &rights.table(cib)?) => Err(forbidden(requester, SEE_STATE).into()),
         _ => Ok(()),
     }
 }
 
 /// Fails if a user may not turn one document into another.
-fn allow(before: &Cib, after: &Cib, requester: &Requester) -> Result<(), Refusal> {
+fn allow(before: &Cib, after: &Cib, requester: &Requester) -> Result<(), Rejection> {
     let Some(rights) = Rights::of(before, requester)? else { return Ok(()) };
     // New elements are judged by their place, and by the lists before the change.
     let tables = (rights.table(before)?, rights.table(after)?);
@@ -210,7 +211,7 @@ fn allow(before: &Cib, after: &Cib, requester: &Requester) -> Result<(), Refusal
 }
 
 /// The same for a request that takes effect. Even if no element differs, it may push real changes out of the saved configurations and inputs.
-fn allow_change(before: &Cib, after: &Cib, requester: &Requester) -> Result<(), Refusal> {
+fn allow_change(before: &Cib, after: &Cib, requester: &Requester) -> Result<(), Rejection> {
     allow(before, after, requester)?;
     match Rights::of(before, requester)? {
         Some(rights) if rights.are_read_only() => Err(forbidden(requester, "change anything")),
@@ -219,19 +220,17 @@ fn allow_change(before: &Cib, after: &Cib, requester: &Requester) -> Result<(), 
 }
 
 /// A refusal without names that the user may not know.
-pub(super) fn without_names(refusal: Refusal) -> Refusal {
+pub(super) fn without_names(refusal: Rejection) -> Rejection {
     match refusal {
-        Refusal::Unknown { what, id, .. } => Refusal::Unknown { what, id, known: "see 'pengine cib query'".to_owned() },
+        Rejection::General(Refusal::Unknown { what, id, .. }) => {
+            Refusal::Unknown { what, id, known: SEE_CONFIGURATION.to_owned() }.into()
+        }
         refusal => refusal,
     }
 }
 
-/// How the reason of each refusal by the lists begins. The released protocol has no other way to tell one.
-#[doc(hidden)]
-pub const DENIED_BY_ACLS: &str = "the access control lists don't let";
-
-fn forbidden(requester: &Requester, what: &str) -> Refusal {
-    Refusal::Invalid { reason: format!("{DENIED_BY_ACLS} {requester} {what}") }
+fn forbidden(requester: &Requester, what: &str) -> Rejection {
+    Rejection::Forbidden { user: requester.to_string(), what: what.to_owned() }
 }
 
 /// Whether a user may see the state. The state shows no parameters, so this takes only the right to know all nodes and

@@ -4,10 +4,10 @@ use std::collections::HashMap;
 
 use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef, parse_bool};
-use pengine_control::Refusal;
 
 use super::Requester;
 use crate::core::ClusterOption;
+use crate::rejection::Rejection;
 use crate::xpath;
 
 /// Users that may do anything, whatever the lists say.
@@ -58,7 +58,7 @@ impl Rights {
     }
 
     /// The rights of a user. None if the lists don't limit them.
-    pub(super) fn of(cib: &Cib, requester: &Requester) -> Result<Option<Self>, Refusal> {
+    pub(super) fn of(cib: &Cib, requester: &Requester) -> Result<Option<Self>, Rejection> {
         if UNLIMITED_USERS.contains(&requester.user.as_str()) || !are_enabled(cib) {
             return Ok(None);
         }
@@ -85,7 +85,7 @@ impl Rights {
     }
 
     /// The rights to all elements of a document. An element without a permission has the right of its parent.
-    pub(super) fn table(&self, cib: &Cib) -> Result<Table, Refusal> {
+    pub(super) fn table(&self, cib: &Cib) -> Result<Table, Rejection> {
         let mut named: HashMap<ElementId, Right> = HashMap::new();
         let mut grant = |element: ElementId, right: Right| {
             let present = named.entry(element).or_insert(right);
@@ -109,7 +109,7 @@ impl Rights {
         Ok(table)
     }
 
-    fn by_xpath(&self, cib: &Cib) -> Result<Vec<(&Permission, ElementId)>, Refusal> {
+    fn by_xpath(&self, cib: &Cib) -> Result<Vec<(&Permission, ElementId)>, Rejection> {
         let with_path = |permission| match permission {
             permission @ &Permission { place: ElementPlace::XPath(ref path), .. } => Some((permission, path.as_str())),
             _ => None,
@@ -128,13 +128,12 @@ impl Rights {
 }
 
 /// An unusable list may have been meant to keep somebody out, so it keeps everybody out.
-fn unusable(what: &str, id: &str, reason: &str) -> Refusal {
-    let reason = format!("access control lists are enabled, and the {what} '{id}' can't be used: {reason}");
-    Refusal::Invalid { reason }
+fn unusable(what: &str, id: &str, reason: &str) -> Rejection {
+    Rejection::UnusableAcl { what: what.to_owned(), id: id.to_owned(), reason: reason.to_owned() }
 }
 
 impl Permission {
-    fn read(element: ElementRef<'_>) -> Result<Self, Refusal> {
+    fn read(element: ElementRef<'_>) -> Result<Self, Rejection> {
         let id = element.id().unwrap_or_default().to_owned();
         let text = |name: &str| element.attr(name).map(str::to_owned);
         let right = match element.attr("kind") {

@@ -6,7 +6,7 @@ use pengine::cib::ElementRef;
 use pengine::record::Parts;
 use pengine::report::document::Role;
 use pengine::{Cib, Snapshot};
-use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, NodeName, NodeValue, Refusal, UtilizationOwner};
+use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, NodeName, NodeValue, UtilizationOwner};
 use regex_lite::Regex;
 
 use super::Next;
@@ -19,8 +19,9 @@ use crate::core::executor::failure_counts::{clear_fail_counts, fail_count};
 use crate::core::known_nodes::configured_nodes;
 use crate::core::storable::transient_value;
 use crate::core::{Answer, Checks, ClusterOption};
+use crate::rejection::Rejection;
 
-pub(super) fn answer_agent(context: &mut Context, checks: Checks, what: &AgentRequest) -> Result<Next, Refusal> {
+pub(super) fn answer_agent(context: &mut Context, checks: Checks, what: &AgentRequest) -> Result<Next, Rejection> {
     if let AgentRequest::SetAttribute { name, value, .. } = what {
         checks.check_attribute(name, value.as_deref())?;
     }
@@ -59,7 +60,7 @@ pub(super) fn set_matching_attributes(
     pattern: &str,
     value: Option<&str>,
     lifetime: Lifetime,
-) -> Result<Next, Refusal> {
+) -> Result<Next, Rejection> {
     let names = matching_attributes(context, node, pattern, lifetime)?;
     if lifetime == Lifetime::Forever && !names.is_empty() {
         let change = |name| {
@@ -80,8 +81,8 @@ pub(in crate::core) fn matching_attributes(
     node: &str,
     pattern: &str,
     lifetime: Lifetime,
-) -> Result<BTreeSet<String>, Refusal> {
-    let invalid = |error| Refusal::Invalid { reason: format!("'{pattern}' is not a valid regular expression: {error}") };
+) -> Result<BTreeSet<String>, Rejection> {
+    let invalid = |error: regex_lite::Error| Rejection::BadPattern { pattern: pattern.to_owned(), error: error.to_string() };
     let pattern = Regex::new(pattern).map_err(invalid)?;
     let names: Vec<&str> = match lifetime {
         Lifetime::Reboot => attribute_names(context, node).collect(),
@@ -96,7 +97,7 @@ pub(in crate::core) fn matching_attributes(
 }
 
 /// Makes a change of the configuration that an agent requested.
-pub(in crate::core) fn configure_for_agent(context: &Context, cib: &mut Cib, request: &AgentRequest) -> Result<(), Refusal> {
+pub(in crate::core) fn configure_for_agent(context: &Context, cib: &mut Cib, request: &AgentRequest) -> Result<(), Rejection> {
     match request {
         AgentRequest::SetAttribute { name, value, node, .. } => {
             let node = node.clone().unwrap_or_else(|| context.settings.node.clone());
@@ -127,7 +128,7 @@ pub(in crate::core) fn configure_for_agent(context: &Context, cib: &mut Cib, req
     }
 }
 
-fn attribute(context: &Context, name: &str, node: Option<&str>, lifetime: Option<Lifetime>) -> Result<AgentAnswer, Refusal> {
+fn attribute(context: &Context, name: &str, node: Option<&str>, lifetime: Option<Lifetime>) -> Result<AgentAnswer, Rejection> {
     let cib = context.document.cib();
     let nodes = match node {
         Some(_) => vec![context.node_name(node)],
@@ -155,7 +156,7 @@ fn attribute(context: &Context, name: &str, node: Option<&str>, lifetime: Option
     Ok(AgentAnswer::Values { values })
 }
 
-fn option_values(context: &Context, name: &str, set: Option<&str>) -> Result<AgentAnswer, Refusal> {
+fn option_values(context: &Context, name: &str, set: Option<&str>) -> Result<AgentAnswer, Rejection> {
     let section = context.document.cib().section("crm_config");
     let sets = section.into_iter().flat_map(|section| section.children_named("cluster_property_set"));
     let sets = sets.filter(|at| set.is_none() || at.id() == set);
@@ -167,7 +168,7 @@ fn option_values(context: &Context, name: &str, set: Option<&str>) -> Result<Age
     Ok(single_value(value.and_then(|pair| pair.attr("value"))))
 }
 
-fn utilization(context: &Context, of: &UtilizationOwner, name: &str) -> Result<AgentAnswer, Refusal> {
+fn utilization(context: &Context, of: &UtilizationOwner, name: &str) -> Result<AgentAnswer, Rejection> {
     let mut scratch = context.document.without_histories();
     let mut editor = Editor::new(&mut scratch);
     let owner = match of {
@@ -177,7 +178,7 @@ fn utilization(context: &Context, of: &UtilizationOwner, name: &str) -> Result<A
     Ok(single_value(named_value(editor.tree().get(owner), "utilization", name)))
 }
 
-fn parameter(context: &Context, resource: &str, name: &str, meta: bool) -> Result<AgentAnswer, Refusal> {
+fn parameter(context: &Context, resource: &str, name: &str, meta: bool) -> Result<AgentAnswer, Rejection> {
     let mut scratch = context.document.without_histories();
     let mut editor = Editor::new(&mut scratch);
     let element = editor.resource(base_name(resource))?;
@@ -206,9 +207,9 @@ fn node_names(context: &Context) -> AgentAnswer {
     AgentAnswer::Nodes { nodes: known_nodes(context), have_quorum: context.members.online().quorum }
 }
 
-fn active_nodes(context: &Context, resource: &str) -> Result<AgentAnswer, Refusal> {
+fn active_nodes(context: &Context, resource: &str) -> Result<AgentAnswer, Rejection> {
     let Some(parts) = Parts::of(context.document.cib().root(), base_name(resource)) else {
-        return Err(Editor::new(&mut context.document.without_histories()).unknown_resource(base_name(resource)));
+        return Err(Editor::new(&mut context.document.without_histories()).unknown_resource(base_name(resource)).into());
     };
     let settings = context.engine_settings();
     let status = Snapshot::read(context.document.cib(), &settings).status();

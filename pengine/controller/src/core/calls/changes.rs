@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
 use pengine::record::{Parts, guest_of, is_made_for};
-use pengine_control::{Change, Lifetime, NodeChange, Refusal, ResourceChange};
+use pengine_control::{Change, Lifetime, NodeChange, ResourceChange};
 
 use super::Next;
 use super::cleanup::cleanup_changes;
@@ -19,14 +19,15 @@ use crate::core::executor::ExecutorInput;
 use crate::core::executor::demotions::prepare_restart;
 use crate::core::fencing::FencerInput;
 use crate::core::fencing::permission::{may_be_fenced, may_confirm_off};
-use crate::core::journal::{record_request, record_state_before};
+use crate::core::journal::{record_outcome, record_request, record_state_before};
 use crate::core::members::restarts::end_waits;
 use crate::core::storable::transient_value;
 use crate::core::tickets::{takes_ticket_away, ticket_change};
 use crate::core::{Call, Caller, ClusterOption, Core, StateChange};
+use crate::rejection::Rejection;
 use crate::verdict::TERMINATE;
 
-pub(super) fn change(core: &mut Core, call: &Call, change: &Change) -> Result<Next, Refusal> {
+pub(super) fn change(core: &mut Core, call: &Call, change: &Change) -> Result<Next, Rejection> {
     core.send(ExecutorInput::ForgetRepetitions);
     call.terms.checks.check_names(change, core.context.document.cib())?;
     let states = state_changes_for(&core.context, change)?;
@@ -35,6 +36,9 @@ pub(super) fn change(core: &mut Core, call: &Call, change: &Change) -> Result<Ne
         return Ok(Next::Configure(ConfigurationChange::Command(change.clone())));
     }
     record_state_before(&mut core.context, &call.by);
+    if states.iter().any(|state| matches!(state, StateChange::Forgotten { what: Forget::History, .. })) {
+        record_outcome(&mut core.context);
+    }
     for state in states {
         if let StateChange::Attribute { node, name, .. } = &state {
             drop_waiting_value(&mut core.context, node, name);
@@ -56,7 +60,7 @@ pub(super) fn change(core: &mut Core, call: &Call, change: &Change) -> Result<Ne
 }
 
 /// The changes of the state that a request means. There are none if it is about the configuration.
-pub(in crate::core) fn state_changes_for(context: &Context, change: &Change) -> Result<Vec<StateChange>, Refusal> {
+pub(in crate::core) fn state_changes_for(context: &Context, change: &Change) -> Result<Vec<StateChange>, Rejection> {
     let is_of_history = |change: &Change| matches!(change, Change::Resource { .. }) && change.is_of_state();
     let is_transient =
         |change: &Change| matches!(change, Change::Node { change: NodeChange::Attribute { .. }, .. }) && change.is_of_state();
@@ -86,7 +90,7 @@ fn make_requested_state_change(context: &mut Context, change: StateChange, by: &
 }
 
 /// The change of the state that a request means. None if it is about the configuration.
-pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Option<StateChange>, Refusal> {
+pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Option<StateChange>, Rejection> {
     if !change.is_of_state() {
         return Ok(None);
     }
@@ -99,7 +103,7 @@ pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Opt
                 Ok(element) => with_implicit_primitives(context, editor.tree().get(element)),
                 // It may have been removed from the configuration, and still have a history.
                 Err(_) if context.document.has_history(resource) => vec![resource.clone()],
-                Err(refusal) => return Err(refusal),
+                Err(refusal) => return Err(refusal.into()),
             };
             StateChange::Forgotten { primitives, node: node.clone(), what: Forget::History }
         }
@@ -108,8 +112,7 @@ pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Opt
             let primitives = with_containers(context, editor.get(element));
             are_managed(context, resource, &primitives)?;
             if !context.acts_as_with_quorum() {
-                let reason = format!("without quorum '{resource}' would stop, and could not start again");
-                return Err(Refusal::Invalid { reason });
+                return Err(Rejection::RestartWithoutQuorum(resource.clone()));
             }
             StateChange::Forgotten { primitives, node: None, what: Forget::Parameters }
         }
@@ -159,26 +162,23 @@ fn with_containers(context: &Context, resource: ElementRef<'_>) -> Vec<String> {
 }
 
 /// Fails if none of a resource's primitives is managed, because then nothing restarts them.
-fn are_managed(context: &Context, resource: &str, primitives: &[String]) -> Result<(), Refusal> {
+fn are_managed(context: &Context, resource: &str, primitives: &[String]) -> Result<(), Rejection> {
     let status = Snapshot::read(context.document.cib(), &context.engine_settings()).status();
     let mut own =
         status.primitives().into_iter().filter(|at| primitives.iter().any(|primitive| primitive == base_name(&at.id))).peekable();
     if own.peek().is_some() && own.all(|at| !at.managed) {
-        let reason =
-            format!("the cluster can't restart '{resource}' while it is unmanaged, blocked by a failure, or in maintenance");
-        return Err(Refusal::Invalid { reason });
+        return Err(Rejection::RestartOfUnmanaged(resource.to_owned()));
     }
     Ok(())
 }
 
 /// Fails if no node can be fenced.
-fn may_fence(context: &Context) -> Result<(), Refusal> {
-    let reason = if context.document.is_off(ClusterOption::FencingEnabled) {
-        "nodes can't be fenced, because fencing is disabled in the configuration (fencing-enabled)"
+fn may_fence(context: &Context) -> Result<(), Rejection> {
+    if context.document.is_off(ClusterOption::FencingEnabled) {
+        Err(Rejection::FencingDisabled)
     } else if !context.members.online().quorum {
-        "nodes can't be fenced without quorum"
+        Err(Rejection::FencingWithoutQuorum)
     } else {
-        return Ok(());
-    };
-    Err(Refusal::Invalid { reason: reason.to_owned() })
+        Ok(())
+    }
 }

@@ -6,7 +6,7 @@ use pengine::Snapshot;
 use pengine::cib::{ElementRef, is_true};
 use pengine::record::{AgentName, Entry, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry};
 use pengine::report::document::Role;
-use pengine_control::{Change, Refusal, ResourceChange};
+use pengine_control::{Change, ResourceChange};
 
 use super::changes::state_change_for;
 use crate::core::attributes::newest_attribute;
@@ -17,9 +17,10 @@ use crate::core::executor::ExecutorInput;
 use crate::core::fencing::FencerInput;
 use crate::core::fencing::failures::failed_fencing;
 use crate::core::fencing::permission::is_lost;
-use crate::core::journal::{record_request, record_state_before};
+use crate::core::journal::{record_outcome, record_request, record_state_before};
 use crate::core::recording::ORIGIN;
 use crate::core::{Answer, Caller, Document, Operation, StateChange};
+use crate::rejection::Rejection;
 use crate::verdict::TERMINATE;
 
 /// The exit status of an agent whose instance is promoted.
@@ -58,19 +59,15 @@ fn recovered_on_unclean_nodes(context: &Context) -> BTreeSet<(String, String)> {
 }
 
 /// Drops the history of a resource, whether it has failed or not.
-pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: Option<&str>) -> Result<Answer, Refusal> {
+pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: Option<&str>) -> Result<Answer, Rejection> {
     let primitives = primitives_to_refresh(context, resource, node)?;
     // The probes may wait for a lost node. Until then the resource looks stopped, so its dependents would be stopped, too.
     if !context.members.online().quorum && context.document.has_quorum_policy(&["freeze"]) {
-        let reason = format!(
-            "'{resource}' can't be refreshed without quorum. It would appear stopped until it is probed \
-                 again, and the probes may have to wait for a lost node, so resources that depend on it could be \
-                 stopped. Wait until quorum is back"
-        );
-        return Err(Refusal::Invalid { reason });
+        return Err(Rejection::RefreshWithoutQuorum(resource.to_owned()));
     }
     context.tell(ExecutorInput::ForgetRepetitions);
     record_state_before(context, by);
+    record_outcome(context);
     record_request(context, by, format!("refresh of resource {resource}"));
     context.tell(FencerInput::DevicesCleanedUp(primitives.clone()));
     let mut nodes = nodes_to_clean(context, node);
@@ -83,29 +80,20 @@ pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: 
 }
 
 /// The primitives of a resource, if they may be refreshed now.
-fn primitives_to_refresh(context: &Context, resource: &str, node: Option<&str>) -> Result<Vec<String>, Refusal> {
+fn primitives_to_refresh(context: &Context, resource: &str, node: Option<&str>) -> Result<Vec<String>, Rejection> {
     let cleanup = ResourceChange::Cleanup { node: node.map(str::to_owned) };
     let change = state_change_for(context, &Change::Resource { resource: resource.to_owned(), change: cleanup })?;
     let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(Vec::new()) };
     if let Some(lost) = node.filter(|node| is_lost(context, node)) {
-        let reason = format!(
-            "{lost} is lost, and its operation history is the only record of what may still be running there; \
-            wait until {lost} is fenced"
-        );
-        return Err(Refusal::Invalid { reason });
+        return Err(Rejection::RefreshOnLostNode(lost.to_owned()));
     }
     if let Some(node) = node.filter(|node| is_to_be_fenced(context, &context.node_name(Some(node)))) {
-        let reason = format!(
-            "{node} is about to be fenced, so it can't be probed, and its operation history is the only record \
-            of what is running there"
-        );
-        return Err(Refusal::Invalid { reason });
+        return Err(Rejection::RefreshBeforeFencing(node.to_owned()));
     }
     let is_meant = |operation: &&Operation| primitives.iter().any(|primitive| primitive == base_name(&operation.resource));
     if let Some(migration) = context.commands.operations().filter(is_meant).find(|operation| operation.is_migration()) {
         // Only the history tells the scheduler how far a migration has come.
-        let reason = format!("{} is migrating; refresh it after the migration has finished", migration.resource);
-        return Err(Refusal::Invalid { reason });
+        return Err(Rejection::RefreshInMigration(migration.resource.clone()));
     }
     Ok(primitives)
 }

@@ -4,125 +4,165 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::write_xml;
 use pengine::record::ConfiguredRemote;
-use pengine::report::document::Role;
 use pengine::transition::Work;
-use pengine::wanted::{ConfigurationView, Hindrance, PrimitiveView, Shortfall, Wanted};
-use pengine_control::{
-    Aim, Change, ClusterStatus, FailedFencing, Forecast, NodeChange, Problem, ProblemKind, Refusal, ResourceStatus, Step,
-    StepKind,
-};
+use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
+use pengine_control::{Aim, Change, ClusterStatus, Forecast, NodeChange, Problem, ProblemKind, ResourceStatus, Step, StepKind};
 
-use super::agents::permanent_attribute;
-use super::cleanup::failed_primitives;
-use super::former_primaries::{LATE_SCORE, awaits_promotion_score, refusal_text, refused_restarts, repairs};
+use super::assumptions;
+use super::former_primaries::{awaits_promotion_score, refused_restart, repairs};
 use crate::completion::{Expectation, Observation, is_same};
-use crate::core::attributes::newest_attribute;
-use crate::core::change::short_list;
 use crate::core::configurator::{check_authority, expects_authority};
 use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
-use crate::core::fencing::fence_setup;
 use crate::core::rehearsal::{Rehearsal, attempt_to_connect};
-use crate::core::restarted_primaries::restarted_primaries;
 use crate::core::{Ask, Call, Checks, Core, Mode};
-use crate::verdict::{Issue, IssueKind, Level, Verdict, last_attempts};
+use crate::forecast::{Assumption, Obstruction};
+use crate::rejection::Rejection;
+use crate::verdict::{Issue, IssueKind, Level, Verdict};
+
+/// Some requests that were rehearsed, and how the cluster is before and after them.
+pub(super) struct Rehearsed<'c> {
+    pub core: &'c Core,
+    pub changes: Vec<Change>,
+    calls: Vec<Call>,
+    pub rehearsal: Rehearsal,
+    /// The nodes whose daemons are taken to come back.
+    pub returning: Vec<String>,
+    pub actions: Vec<Step>,
+    /// The configuration before and after.
+    pub views: [ConfigurationView; 2],
+    pub old: Observation,
+    new: Observation,
+    /// The outcome doesn't depend on promotion scores that only real agents know.
+    is_predictable: bool,
+}
 
 /// What some requests of a caller lead to. Each is made when the cluster has carried out the one before.
-pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> Result<Forecast, Refusal> {
-    let changes: Vec<Change> = asks.iter().filter_map(Ask::command).collect();
-    let mut assumptions: Vec<String> = changes.iter().filter_map(|change| fencing_doubt(&core.context, change)).collect();
-    let confirmed: Vec<String> = changes.iter().filter_map(confirmed_node).collect();
-    let asks_for_saving = changes.iter().any(|change| !change.is_of_state());
-    let command = aim.command.clone().unwrap_or(Change::Several { changes, base: None });
-    let expects_daemons = !asks.iter().any(may_end_wait_for_daemons);
-    let call_of = |what| Call { what, mode: Mode::Do, terms: call.terms.clone(), by: call.by.clone() };
-    let calls: Vec<Call> = asks.into_iter().map(call_of).collect();
-    let rehearse = |refused| {
-        let mut rehearsal = Rehearsal::of(core).with_failing_fencing().with_refused(refused);
-        let awaited = if expects_daemons { rehearsal.let_daemons_return() } else { Vec::new() };
+pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> Result<Forecast, Rejection> {
+    let tried = Rehearsed::of(core, call, asks)?;
+    let mut forecast = Forecast::new(tried.actions.clone(), tried.problems(), Vec::new());
+    forecast.held_back = tried.held_back();
+    forecast.awaited_remotes = awaited_remotes(&core.context, &tried.old.status, &tried.actions);
+    forecast.killed = stops_with_guests(&core.context, &tried.old.status, &tried.actions);
+    forecast.summary.extend(forecast.killed.clone());
+    forecast.repairs = repairs(&tried.actions, &tried.views[1], &tried.old.verdict);
+    forecast.unrelated = unrelated(core, &tried.calls, &forecast, &tried.views)?;
+    forecast.stopped_first = Some(tried.stopped_first());
+    forecast.same_configuration = tried.keeps_configuration();
+    forecast.changes_node_mode = forecast.same_configuration && tried.changes_node_mode();
+
+    let risk = tried.risk_of_saving(forecast.same_configuration);
+    let (waits, is_forced) =
+        (expects_authority(&core.context), call.terms.needs_no_quorum || call.terms.checks == Checks::Nothing);
+    forecast.refusal = risk.as_ref().filter(|_| !waits && !is_forced).map(ToString::to_string);
+    let of_saving = risk.map(|_| if waits { Assumption::FencingComesFirst } else { Assumption::Forced });
+    let assumed = assumptions::of(&tried, &forecast.awaited_remotes).into_iter().chain(of_saving);
+    forecast.assumptions = assumed.map(|assumption| assumption.to_string()).collect();
+    forecast.miss = tried.obstruction(aim, &forecast).map(|obstruction| obstruction.to_string());
+    Ok(forecast)
+}
+
+impl<'c> Rehearsed<'c> {
+    fn of(core: &'c Core, call: &Call, asks: Vec<Ask>) -> Result<Self, Rejection> {
+        let changes: Vec<Change> = asks.iter().filter_map(Ask::command).collect();
+        let mut rehearsal = Rehearsal::of(core).with_failing_fencing();
+        let returning = if asks.iter().any(may_end_wait_for_daemons) { Vec::new() } else { rehearsal.let_daemons_return() };
+        let call_of = |what| Call { what, mode: Mode::Do, terms: call.terms.clone(), by: call.by.clone() };
+        let calls: Vec<Call> = asks.into_iter().map(call_of).collect();
         calls.iter().try_for_each(|call| rehearsal.call(call.clone()))?;
-        let actions: Vec<Step> = rehearsal.work.iter().filter_map(step).collect();
-        Ok::<_, Refusal>((rehearsal, awaited, actions))
-    };
-    // Only a first rehearsal shows which primaries are restarted.
-    let (mut rehearsal, awaited, mut actions) = rehearse(Vec::new())?;
-    let refused = refused_restarts(&actions, &rehearsal.core.context, &core.context);
-    if !refused.is_empty() {
-        (rehearsal, _, actions) = rehearse(refused.clone())?;
+        if calls.is_empty() {
+            rehearsal.settle()?;
+        }
+        let actions = actions_of(&rehearsal, &changes);
+        let settings = core.context.engine_settings();
+        let views = [core, &rehearsal.core].map(|core| ConfigurationView::of(core.document().cib(), &settings));
+        let observe =
+            |core: &Core| Observation { status: core.overview().status(), verdict: core.overview().verdict_for(&call.by) };
+        let (old, mut new) = (observe(core), observe(&rehearsal.core));
+        let is_predictable = adapt_to_rehearsal(&mut new.verdict, &actions);
+        Ok(Self { core, changes, calls, rehearsal, returning, actions, views, old, new, is_predictable })
     }
-    assumptions.extend(awaited.iter().map(|node| format!("the daemon of {node} restarts in time")));
+
+    fn is_new(&self, issue: &Issue) -> bool {
+        !self.old.verdict.issues().iter().any(|known| is_same(known, issue))
+    }
+
+    /// The new problems, and all that stays blocked.
+    fn problems(&self) -> Vec<Problem> {
+        let is_listed = |issue: &&Issue| match issue.level {
+            Level::Problem => is_blocked(issue) || self.is_new(issue) || matches!(issue.what, IssueKind::FailedFencing { .. }),
+            Level::Implied => self.is_new(issue),
+            Level::Note => self.is_new(issue) && issue.what.category() == ProblemKind::UnheededOption,
+        };
+        let problem = |issue: &Issue| match issue.what {
+            // In a forecast it makes no difference that the loss has to wait.
+            IssueKind::FencingCostsQuorum { .. } => Problem { kind: ProblemKind::NoQuorum, ..Problem::from(issue) },
+            _ => Problem::from(issue),
+        };
+        self.new.verdict.issues().iter().filter(is_listed).map(problem).collect()
+    }
+
+    /// The blocked primitives of which the requests ask something.
+    fn held_back(&self) -> Vec<String> {
+        let is_asked = |issue: &&Issue| has_new_orders(issue, &self.views) || issue.shortfall().is_some() && self.is_new(issue);
+        let issues = self.new.verdict.issues().iter().filter(|issue| is_blocked(issue)).filter(is_asked);
+        Vec::from_iter(BTreeSet::from_iter(issues.map(|issue| base_name(issue.subject()).to_owned())))
+    }
+
+    fn stopped_first(&self) -> Vec<String> {
+        let is_own = |id: &&String| self.core.configurator.leaving_primitives().all(|other| other != *id);
+        self.rehearsal.stopped_first.iter().filter(is_own).cloned().collect()
+    }
+
+    fn keeps_configuration(&self) -> bool {
+        let text = |core: &Core| core.document().cib().section("configuration").map(write_xml);
+        text(self.core) == text(&self.rehearsal.core)
+    }
+
+    fn changes_node_mode(&self) -> bool {
+        let modes = |status: &ClusterStatus| Vec::from_iter(status.nodes.iter().map(|node| (node.standby, node.maintenance)));
+        modes(&self.old.status) != modes(&self.new.status)
+    }
+
+    /// Why the new configuration can't be saved safely now. A rehearsal saves it anyway.
+    fn risk_of_saving(&self, keeps_configuration: bool) -> Option<Rejection> {
+        let context = &self.core.context;
+        let is_saved = !keeps_configuration || self.changes.iter().any(|change| !change.is_of_state());
+        if !is_saved || context.document.has_quorum_policy(&["ignore"]) {
+            return None;
+        }
+        check_authority(context, || fences_differently(context, self.rehearsal.core.document().cib())).err()
+    }
+
+    fn obstruction(self, aim: &Aim, forecast: &Forecast) -> Option<Obstruction> {
+        if let Some(place) = self.rehearsal.refused.first() {
+            return Some(refused_restart(place, &self.actions));
+        }
+        let command = aim.command.clone().unwrap_or(Change::Several { changes: self.changes, base: None });
+        let expectation = Expectation::new(command, self.old, Some(forecast)).naming(&aim.named);
+        let judgement = expectation.judge(&self.new, self.rehearsal.core.document().cib(), &self.core.context.engine_settings());
+        let miss = judgement.miss.filter(|_| self.is_predictable)?;
+        Some(Obstruction::Missed { miss, awaits_score: awaits_promotion_score(&self.new.verdict, &self.actions, &self.views[1]) })
+    }
+}
+
+fn actions_of(rehearsal: &Rehearsal, changes: &[Change]) -> Vec<Step> {
+    let is_confirmed = |name: &str| {
+        changes.iter().any(
+            |change| matches!(change, Change::Node { node, change: NodeChange::ConfirmOff } if node.eq_ignore_ascii_case(name)),
+        )
+    };
+    let mut actions: Vec<Step> = rehearsal.work.iter().filter_map(step).collect();
     // The confirmation takes the place of a fencing that has begun.
-    actions.retain(|step| step.action != StepKind::Fence || !confirmed.iter().any(|node| node.eq_ignore_ascii_case(&step.node)));
+    actions.retain(|step| step.action != StepKind::Fence || !is_confirmed(&step.node));
     // Several devices may fence one node.
     actions.dedup_by(|one, other| one.resource.is_none() && one == other);
-    if !actions.is_empty() {
-        assumptions.push("each action succeeds, and nothing else happens meanwhile".to_owned());
-    }
-    if !rehearsal.has_come_to_rest() && !rehearsal.core.fencer.has_failures() {
-        assumptions.push("the cluster keeps repeating some of the actions, so the plan lists only the first ones".to_owned());
-    }
-    let (before, after) = (core.context.document.cib(), rehearsal.core.document().cib());
-    let settings = core.context.engine_settings();
-    let views = [before, after].map(|cib| ConfigurationView::of(cib, &settings));
-    assumptions.extend(probe_assumptions(&core.context, &rehearsal, &views[0]));
-    assumptions.extend(score_assumptions(&rehearsal.core.context, &actions));
-    assumptions.extend(fencing_assumptions(core, &rehearsal, &actions));
-    assumptions.extend(monitor_assumption(&rehearsal, &actions, &views[0]));
-    assumptions.extend(maintenance_assumption(&views));
+    actions
+}
 
-    let observe = |core: &Core| Observation { status: core.overview().status(), verdict: core.overview().verdict_for(&call.by) };
-    let (old, mut new) = (observe(core), observe(&rehearsal.core));
-    let is_predictable = adapt_to_rehearsal(&mut new.verdict, &actions);
-    let is_new = |issue: &Issue| !old.verdict.issues().iter().any(|known| is_same(known, issue));
-    let is_blocked = |issue: &Issue| issue.what.category() == ProblemKind::BlockedResource && issue.level != Level::Note;
-    let is_listed = |issue: &&Issue| match issue.level {
-        Level::Problem => is_blocked(issue) || is_new(issue) || matches!(issue.what, IssueKind::FailedFencing { .. }),
-        Level::Implied => is_new(issue),
-        Level::Note => is_new(issue) && issue.what.category() == ProblemKind::UnheededOption,
-    };
-    let problem = |issue: &Issue| match issue.what {
-        // In a forecast it makes no difference that the loss has to wait.
-        IssueKind::FencingCostsQuorum { .. } => Problem { kind: ProblemKind::NoQuorum, ..Problem::from(issue) },
-        _ => Problem::from(issue),
-    };
-    let problems = new.verdict.issues().iter().filter(is_listed).map(problem).collect();
-    let mut forecast = Forecast::new(actions, problems, assumptions);
-    let held_back = new
-        .verdict
-        .issues()
-        .iter()
-        .filter(|issue| is_blocked(issue) && (has_new_orders(issue, &views) || issue.shortfall().is_some() && is_new(issue)));
-    let held_back: BTreeSet<&str> = held_back.map(|issue| base_name(issue.subject())).collect();
-    forecast.held_back = held_back.into_iter().map(str::to_owned).collect();
-    forecast.awaited_remotes = awaited_remotes(&core.context, &old.status, &forecast.actions);
-    // These can cost a node, so they come first.
-    forecast.assumptions.splice(..0, forecast.awaited_remotes.iter().map(|node| connection_assumption(node, &old.status)));
-    forecast.killed = stops_with_guests(&core.context, &old.status, &forecast.actions);
-    forecast.summary.extend(forecast.killed.clone());
-    forecast.repairs = repairs(&forecast.actions, &views[1], &old.verdict);
-    forecast.unrelated = unrelated(core, &calls, &forecast, &views)?;
-    let is_own = |id: &&String| core.configurator.leaving_primitives().all(|other| other != *id);
-    forecast.stopped_first = Some(rehearsal.stopped_first.iter().filter(is_own).cloned().collect());
-    forecast.same_configuration = before.section("configuration").map(write_xml) == after.section("configuration").map(write_xml);
-    let modes = |status: &ClusterStatus| status.nodes.iter().map(|node| (node.standby, node.maintenance)).collect::<Vec<_>>();
-    forecast.changes_node_mode = forecast.same_configuration && modes(&old.status) != modes(&new.status);
-    let is_saved = (asks_for_saving || !forecast.same_configuration) && !core.context.document.has_quorum_policy(&["ignore"]);
-    if is_saved && let Err(refusal) = check_authority(&core.context, || fences_differently(&core.context, after)) {
-        let assumption = if expects_authority(&core.context) {
-            "the cluster manages to fence the lost node within a minute. Unless you use --force, the change waits for that fencing"
-        } else {
-            let is_forced = call.terms.needs_no_quorum || call.terms.checks == Checks::Nothing;
-            forecast.refusal = (!is_forced).then(|| refusal.to_string());
-            "the use of --force. Too few nodes are online to confirm the change, so it may be lost later"
-        };
-        forecast.assumptions.push(assumption.to_owned());
-    }
-    let judgement = Expectation::new(command, old, Some(&forecast)).naming(&aim.named).judge(&new, after, &settings);
-    let hope = if awaits_promotion_score(&new.verdict, &forecast.actions, &views[1]) { LATE_SCORE } else { "" };
-    let miss = judgement.miss.filter(|_| is_predictable).map(|miss| format!("{miss}{hope}"));
-    forecast.miss = refused.first().map(|place| refusal_text(place, &forecast.actions)).or(miss);
-    Ok(forecast)
+fn is_blocked(issue: &Issue) -> bool {
+    issue.what.category() == ProblemKind::BlockedResource && issue.level != Level::Note
 }
 
 /// The primitives that have the same actions without the change. If a fencing or a connection fails, these are held up, but not by
@@ -132,7 +172,7 @@ fn unrelated(
     calls: &[Call],
     forecast: &Forecast,
     [before, after]: &[ConfigurationView; 2],
-) -> Result<Vec<String>, Refusal> {
+) -> Result<Vec<String>, Rejection> {
     let Forecast { actions, awaited_remotes, .. } = forecast;
     if awaited_remotes.is_empty() && actions.iter().all(|step| step.action != StepKind::Fence) {
         return Ok(Vec::new());
@@ -190,17 +230,9 @@ fn is_connecting(context: &Context, remote: &str) -> bool {
 }
 
 /// Whether a node is in maintenance, and still has resources.
-fn is_left_running(node: &str, before: &ClusterStatus) -> bool {
+pub(super) fn is_left_running(node: &str, before: &ClusterStatus) -> bool {
     before.nodes.iter().any(|found| found.name == node && found.maintenance)
         && before.resources.iter().any(|instance| instance.node.as_deref() == Some(node))
-}
-
-fn connection_assumption(node: &str, before: &ClusterStatus) -> String {
-    let outcome = match is_left_running(node, before) {
-        true => format!("the cluster fences {node}, which interrupts its resources"),
-        false => format!("the actions that need {node} don't take place"),
-    };
-    format!("the daemon on {node} is running and can be reached. Otherwise {outcome}")
 }
 
 fn by_primitive(steps: &[Step]) -> BTreeMap<&str, Vec<&Step>> {
@@ -211,10 +243,6 @@ fn by_primitive(steps: &[Step]) -> BTreeMap<&str, Vec<&Step>> {
     found
 }
 
-fn confirmed_node(change: &Change) -> Option<String> {
-    if let Change::Node { node, change: NodeChange::ConfirmOff } = change { Some(node.clone()) } else { None }
-}
-
 /// Whether a request may make the cluster fence a node although its daemon could still come back (NODE-52).
 fn may_end_wait_for_daemons(ask: &Ask) -> bool {
     matches!(ask, Ask::Fence(_))
@@ -222,104 +250,6 @@ fn may_end_wait_for_daemons(ask: &Ask) -> bool {
             ask.command(),
             Some(Change::Node { change: NodeChange::Fence | NodeChange::ConfirmOff, .. } | Change::Ticket { .. })
         )
-}
-
-/// Says that a requested fencing will hardly succeed.
-fn fencing_doubt(context: &Context, change: &Change) -> Option<String> {
-    let Change::Node { node, change: NodeChange::Fence } = change else { return None };
-    fence_setup(context).is_unfenceable(node).then(|| {
-        format!("the fencing of {node} succeeds. Expect it to fail, however, because no other node has a fence device for {node}")
-    })
-}
-
-/// What the probes are taken to find, where the cluster can't know.
-fn probe_assumptions(context: &Context, rehearsal: &Rehearsal, before: &ConfigurationView) -> Vec<String> {
-    let failed = failed_primitives(context);
-    let is_unmonitored = |id: &str| before.primitives().get(id).is_some_and(|primitive| primitive.instances_in_maintenance > 0);
-    let doubtful = rehearsal.probed.iter().filter(|&(place, &runs)| failed.contains(place) || (runs && is_unmonitored(&place.0)));
-    let found = doubtful.map(|((primitive, node), &runs)| {
-        if runs {
-            format!(
-                "a probe finds {primitive} running on {node}. If {primitive} was started with parameters other than the \
-                configured ones, the cluster will restart it after the probe"
-            )
-        } else {
-            format!("a probe finds {primitive} stopped on {node}")
-        }
-    });
-    let known: BTreeSet<&str> = context.document.histories().filter_map(|(_, history)| history.id()).map(base_name).collect();
-    let running = rehearsal.running();
-    let new = rehearsal.probed.keys().map(|(primitive, _)| primitive.as_str());
-    let new: BTreeSet<&str> = new.filter(|primitive| !known.contains(primitive) && running.contains(primitive)).collect();
-    found
-        .chain(
-            (!new.is_empty()).then(|| format!("nothing outside the cluster has already started {}", short_list(new.into_iter()))),
-        )
-        .collect()
-}
-
-/// The promotion scores of the primitives that some actions concern. Their agents may change these at any time.
-fn score_assumptions(context: &Context, actions: &[Step]) -> Vec<String> {
-    let concerned: BTreeSet<&str> = actions.iter().filter_map(|step| step.resource.as_deref()).collect();
-    let mut scores: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for instance in context.active_in(context.document.cib()).iter().filter(|instance| instance.role > Role::Started) {
-        let primitive = base_name(&instance.name);
-        let name = format!("master-{}", instance.name);
-        for node in instance.nodes.iter().map(|node| &node.name).filter(|_| concerned.contains(primitive)) {
-            let score =
-                permanent_attribute(context.document.cib(), node, &name).or_else(|| newest_attribute(context, node, &name));
-            scores.entry(primitive.to_owned()).or_default().push(format!("{} on {node}", score.unwrap_or("none")));
-        }
-    }
-    let text = |(primitive, scores): (String, Vec<String>)| {
-        let doubt = match restarted_primaries(actions).any(|restarted| restarted == primitive) {
-            true => {
-                "Many agents remove the score when they stop, so another instance may be promoted instead. The resources that are colocated with the primary would then move"
-            }
-            false => "If its agent changes them, the cluster may promote a different instance",
-        };
-        format!("unchanged promotion scores for {primitive} (currently {}). {doubt}", scores.join(", "))
-    };
-    scores.into_iter().map(text).collect()
-}
-
-/// Which fencing is taken to succeed, and which to keep failing.
-fn fencing_assumptions(core: &Core, rehearsal: &Rehearsal, actions: &[Step]) -> Vec<String> {
-    let known = Vec::from_iter(core.fencer.failures());
-    // During maintenance nothing waits for a fencing, so only the history still has its failures.
-    let recorded_failure = |node: &str| {
-        let last = core.context.shared.fencing.history().iter().rfind(|record| record.is_for(node) && !record.unfences())?;
-        (last.end.is_some() && last.succeeded_at().is_none()).then(|| last_attempts(1))
-    };
-    let failures = |node: &str| known.iter().find(|failed| failed.node == node).map(|failed| last_attempts(failed.attempts));
-    let succeeding = actions.iter().filter(|step| step.action == StepKind::Fence).map(|Step { node, .. }| {
-        let doubt = failures(node)
-            .or_else(|| recorded_failure(node))
-            .map_or_else(String::new, |attempts| format!(", although {attempts} failed"));
-        format!("the fencing of {node} succeeds{doubt}")
-    });
-    let failing = rehearsal.core.fencer.failures().filter_map(|FailedFencing { node, .. }| {
-        let attempts = failures(node)?;
-        Some(format!(
-            "the fencing of {node} keeps failing ({attempts} failed so far). Once the fencing succeeds, the actions \
-             that wait for it will run"
-        ))
-    });
-    succeeding.chain(failing).collect()
-}
-
-/// Names the running primitives that have had no monitor for a reason other than maintenance.
-fn monitor_assumption(rehearsal: &Rehearsal, actions: &[Step], before: &ConfigurationView) -> Option<String> {
-    let is_untouched = |id: &&String| actions.iter().all(|step| step.resource.as_ref() != Some(id));
-    let is_outside_maintenance = |id: &&String| before.primitives().get(*id).is_some_and(|old| old.instances_in_maintenance == 0);
-    let names: Vec<&str> =
-        rehearsal.monitored.iter().filter(is_untouched).filter(is_outside_maintenance).map(String::as_str).collect();
-    (!names.is_empty()).then(|| {
-        format!(
-            "no unnoticed change in the state of {}. A monitor operation will verify the recorded state",
-            short_list(names.into_iter())
-        )
-    })
 }
 
 /// Drops what holds only for a rehearsal. Returns false if the outcome depends on promotion scores that real agents would set.
@@ -352,21 +282,6 @@ fn has_new_orders(issue: &Issue, [before, after]: &[ConfigurationView; 2]) -> bo
     // New parameters ask nothing of an instance that doesn't run.
     let is_active = !matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Running | Wanted::Start(_), .. }));
     is_active && (old.parameters != new.parameters || new.is_told_to_stop != old.is_told_to_stop)
-}
-
-/// Nothing monitors a resource in maintenance, so the records may be out of date when that ends.
-fn maintenance_assumption([before, after]: &[ConfigurationView; 2]) -> Option<String> {
-    let is_monitored_again = |(name, old): &(&String, &PrimitiveView)| {
-        after.primitives().get(*name).is_some_and(|new| new.instances_in_maintenance < old.instances_in_maintenance)
-    };
-    let names: Vec<&str> = before.primitives().iter().filter(is_monitored_again).map(|(name, _)| name.as_str()).collect();
-    (!names.is_empty()).then(|| {
-        format!(
-            "no change in the state of {} during maintenance, when nothing is monitored. To make sure, run 'pengine \
-             resource refresh' first",
-            short_list(names.into_iter())
-        )
-    })
 }
 
 fn step(work: &Work) -> Option<Step> {

@@ -3,13 +3,9 @@
 use pengine::wanted::{ConfigurationView, Wanted};
 use pengine_control::{Step, StepKind};
 
-use crate::core::context::Context;
-use crate::core::document::base_name;
-use crate::core::rehearsal::Place;
+use crate::core::rehearsed_agents::Place;
+use crate::forecast::Obstruction;
 use crate::verdict::{Issue, IssueKind, Verdict};
-
-/// Follows the statement that a database will have no primary, if [`awaits_promotion_score`].
-pub(super) const LATE_SCORE: &str = ". After the start, however, the agent raises the promotion score of an instance that has the current data. That can take half a minute";
 
 /// Whether a database lacks its primary only as long as its agent keeps the scores that it set at the last stop.
 pub(super) fn awaits_promotion_score(after: &Verdict, actions: &[Step], view: &ConfigurationView) -> bool {
@@ -41,32 +37,14 @@ fn former_primaries(actions: &[Step], view: &ConfigurationView) -> Vec<Step> {
     of_kind(StepKind::Demote).filter(needs_repair).map(repair).collect()
 }
 
-/// The primaries that some actions stop and start again, in vain. While another instance runs, the agent keeps the lock that forbids
-/// the start.
-pub(super) fn refused_restarts(actions: &[Step], rehearsed: &Context, before: &Context) -> Vec<Place> {
-    let has = |kind, demotion: &Step| actions.contains(&Step::new(kind, demotion.resource.as_deref(), &demotion.node));
-    let restarts = actions.iter().filter(|step| step.action == StepKind::Demote && has(StepKind::Start, step));
-    let mut places: Vec<Place> = restarts.filter_map(|step| Some((step.resource.clone()?, step.node.clone()))).collect();
-    if !places.is_empty() {
-        let view = ConfigurationView::of(rehearsed.document.cib(), &rehearsed.engine_settings());
-        let active = before.active_in(before.document.cib());
-        places.retain(|(primitive, node)| {
-            let mut instances = active.iter().filter(|instance| base_name(&instance.name) == primitive);
-            view.needs_repair_after_switchover(primitive)
-                && instances.any(|instance| instance.nodes.iter().any(|at| at.name != *node))
-        });
+/// What becomes of a database whose primary is refused a restart.
+pub(super) fn refused_restart((primitive, node): &Place, actions: &[Step]) -> Obstruction {
+    let promotion = actions.iter().find(|step| step.action == StepKind::Promote && step.resource.as_ref() == Some(primitive));
+    Obstruction::FormerPrimary {
+        primitive: primitive.clone(),
+        node: node.clone(),
+        successor: promotion.map(|step| step.node.clone()),
     }
-    places
-}
-
-/// Says what becomes of a database whose primary is refused a restart.
-pub(super) fn refusal_text((primitive, node): &Place, actions: &[Step]) -> String {
-    let successor = actions.iter().find(|step| step.action == StepKind::Promote && step.resource.as_ref() == Some(primitive));
-    let outcome = successor.map_or_else(
-        || "No replica can be promoted, so there is no primary afterwards".to_owned(),
-        |step| format!("The replica on {} takes over instead, once its agent has given it a promotion score", step.node),
-    );
-    format!("{primitive} does not start on {node} again, because its agent refuses to start a former primary. {outcome}")
 }
 
 /// The starts of failed instances that their agents refuse if these were the primary, unless somebody has repaired them.

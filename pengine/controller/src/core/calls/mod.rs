@@ -1,6 +1,7 @@
 //! Answers calls. Each kind of call has one line in [`carry_out`], which hands it to the part that it concerns.
 
 pub(super) mod agents;
+mod assumptions;
 pub(super) mod changes;
 pub(super) mod cleanup;
 mod forecast;
@@ -22,6 +23,7 @@ use super::configurator::{ConfigurationChange, ConfiguratorInput, PendingChange,
 use super::executor::ExecutorInput;
 use super::fencing::{self, FencerInput};
 use super::{Address, Answer, Ask, Call, Core, Mode, document, version_of};
+use crate::rejection::Rejection;
 
 /// How a call goes on.
 #[allow(clippy::large_enum_variant)]
@@ -65,7 +67,7 @@ pub(super) fn answer_unrehearsed(core: &mut Core, address: Address, mut call: Ca
     }
 }
 
-fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Refusal> {
+fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Rejection> {
     if let Mode::Try(aim) = &call.mode {
         let forecast = Box::new(forecast::forecast(core, call, aim, vec![call.what.clone()])?);
         return Ok(Next::Answer(Answer::Forecast { status: core.overview().status_text("Current cluster status"), forecast }));
@@ -128,12 +130,12 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Ref
             context.changed()
         }
         Ask::RemoteShutdown => super::remotes::connections::request_shutdown(context, by)?,
-        Ask::Unsupported { reason } => return Err(Refusal::Invalid { reason: reason.clone() }),
+        Ask::Unsupported { reason } => return Err(Refusal::Invalid { reason: reason.clone() }.into()),
     }))
 }
 
 /// A document, or a section of it, as text.
-fn text_of(cib: &Cib, section: Option<&str>) -> Result<Answer, Refusal> {
+fn text_of(cib: &Cib, section: Option<&str>) -> Result<Answer, Rejection> {
     let element = section.map_or(Some(cib.root()), |name| document::section(cib, name));
     let unknown = || Refusal::Unknown {
         what: "section".to_owned(),

@@ -2,7 +2,7 @@
 
 use pengine::Cib;
 use pengine::record::StatusSection;
-use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, Refusal, ResourceChange};
+use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, ResourceChange};
 
 use super::agents::configure_for_agent;
 use super::changes::state_changes_for;
@@ -11,6 +11,7 @@ use crate::core::context::Context;
 use crate::core::{
     Answer, Ask, Call, Document, LocalCopy, NodeList, Now, Settings, SharedState, StateChange, change, version_of,
 };
+use crate::rejection::Rejection;
 
 /// Answers a call, and makes its change in the document. `node` stands for the local node. None if only a cluster can do it.
 pub fn answer_offline(cib: &mut Cib, node: &str, epoch_s: i64, what: &Ask) -> Option<Answer> {
@@ -20,7 +21,7 @@ pub fn answer_offline(cib: &mut Cib, node: &str, epoch_s: i64, what: &Ask) -> Op
     let copy = LocalCopy { settings: &settings, document: &document, node_list: &NodeList::default(), quorum };
     let mut core = copy.core(Now { monotonic_ms: 0, epoch_s }, SharedState::default());
     let context = &core.context;
-    let done = |result: Result<(), Refusal>| Some(result.map_or_else(Answer::Refused, |()| Answer::Agent(AgentAnswer::Done)));
+    let done = |result: Result<(), Rejection>| Some(result.map_or_else(Answer::Refused, |()| Answer::Agent(AgentAnswer::Done)));
     match what {
         Ask::Change(change) if !needs_cluster(change) => {
             Some(change_offline(context, cib, change).map_or_else(Answer::Refused, |()| Answer::Changed(version_of(cib))))
@@ -28,7 +29,7 @@ pub fn answer_offline(cib: &mut Cib, node: &str, epoch_s: i64, what: &Ask) -> Op
         Ask::Agent(AgentRequest::SetAttribute { name, value, node, lifetime: Lifetime::Reboot, private: false, .. }) => {
             let node = context.node_name(node.as_deref());
             let value = value.as_deref().map(|value| new_value(newest_attribute(context, &node, name), value));
-            let known = change::Editor::new(cib).node_name(&node);
+            let known = change::Editor::new(cib).node_name(&node).map_err(Rejection::from);
             done(known.map(|_| apply(cib, [StateChange::Attribute { node, name: name.clone(), value }])))
         }
         Ask::Agent(AgentRequest::SetAttribute { private: true, .. }) => None,
@@ -53,7 +54,7 @@ fn needs_cluster(change: &Change) -> bool {
     )
 }
 
-fn change_offline(context: &Context, cib: &mut Cib, change: &Change) -> Result<(), Refusal> {
+fn change_offline(context: &Context, cib: &mut Cib, change: &Change) -> Result<(), Rejection> {
     let states = state_changes_for(context, change)?;
     if states.is_empty() {
         return change::configure(cib, change, &context.active_resources(), version_of(cib));

@@ -1,14 +1,13 @@
 //! Refuses a removal whose resources would not stop, before anything is told to stop.
 
-use pengine_control::Refusal;
-
 use crate::core::configurator::guard::may_write_anything;
 use crate::core::configurator::removal::running_and_removed;
 use crate::core::configurator::{ConfigurationChange, draft};
 use crate::core::{Ask, Call, Core, Mode, Rehearsal};
+use crate::rejection::Rejection;
 
 /// Fails if a call removes primitives that would not stop. A busy cluster can't tell, and finds out by trying.
-pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Refusal> {
+pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Rejection> {
     let context = &core.context;
     let Ask::Change(change) = &call.what else { return Ok(()) };
     if call.mode != Mode::Do

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::record::is_bundle_node;
 use pengine::wanted::Assessment;
-use pengine_control::{Change, ProblemKind, Refusal, ResourceChange};
+use pengine_control::{Change, ProblemKind, ResourceChange};
 
 use super::changes::state_change_for;
 use super::cleanup::failed_primitives;
@@ -15,10 +15,11 @@ use crate::core::executor::demotions::prepare_restart;
 use crate::core::journal::{record_request, record_state_before};
 use crate::core::remotes::guests_on;
 use crate::core::{Answer, Caller, Core, Forget, Rehearsal, StateChange};
-use crate::verdict::{Issue, hindrance_text};
+use crate::rejection::Rejection;
+use crate::verdict::Issue;
 
 /// Restarts the instances of a resource on one node.
-pub(super) fn restart_on(core: &mut Core, by: &Caller, resource: &str, node: &str) -> Result<Answer, Refusal> {
+pub(super) fn restart_on(core: &mut Core, by: &Caller, resource: &str, node: &str) -> Result<Answer, Rejection> {
     let node = Editor::new(&mut core.context.document.without_histories()).node_name(node)?;
     let restart = Change::Resource { resource: resource.to_owned(), change: ResourceChange::Restart };
     let Some(StateChange::Forgotten { primitives, what, .. }) = state_change_for(&core.context, &restart)? else {
@@ -31,14 +32,9 @@ pub(super) fn restart_on(core: &mut Core, by: &Caller, resource: &str, node: &st
         targets.push((primitives, node.clone()));
     }
     if targets.is_empty() {
-        let reason = if places.iter().any(|place| guests_on(&core.context, &node).contains(place)) {
-            format!(
-                "{resource} runs in a container or virtual machine on {node}. Name that guest node instead; 'pengine status' shows it"
-            )
-        } else {
-            format!("{resource} does not run on {node}")
-        };
-        return Err(Refusal::Invalid { reason });
+        let is_host = places.iter().any(|place| guests_on(&core.context, &node).contains(place));
+        let resource = resource.to_owned();
+        return Err(if is_host { Rejection::RunsInGuest { resource, node } } else { Rejection::NotRunning { resource, node } });
     }
     let change = |(primitives, node)| StateChange::Forgotten { primitives, node: Some(node), what };
     let changes: Vec<StateChange> = targets.iter().cloned().map(change).collect();
@@ -71,7 +67,7 @@ fn other_halves(core: &Core, active: &ActiveResources, primitives: &[String], no
 }
 
 /// Fails if a restart can't be made as it is asked for.
-pub(super) fn check_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Refusal> {
+pub(super) fn check_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Rejection> {
     for change in changes {
         let StateChange::Forgotten { primitives, node, what: Forget::Parameters } = change else { continue };
         // Such an instance would restart by surprise, when the cluster manages it again.
@@ -79,12 +75,9 @@ pub(super) fn check_restarts(core: &Core, changes: &[StateChange]) -> Result<(),
             Assessment::of(core.context.document.cib(), &core.context.engine_settings(), core.overview().circumstances()).held;
         let mut meant = held.iter().filter(|(resource, ..)| primitives.contains(resource));
         if let Some((resource, place, hindrance)) = meant.find(|(_, place, _)| node.iter().all(|node| node == place)) {
-            let state = hindrance_text(resource, hindrance);
             let has_others = node.is_none() && core.context.active_resources().nodes_of(primitives).len() > 1;
-            let advice = if has_others { "; restart the other instances individually" } else { "" };
-            return Err(Refusal::Invalid {
-                reason: format!("the cluster can't restart '{resource}' on {place}, because {state}{advice}"),
-            });
+            let hindrance = Box::new(hindrance.clone());
+            return Err(Rejection::RestartOfHeld { resource: resource.clone(), node: place.clone(), hindrance, has_others });
         }
     }
     rehearse_restarts(core, changes)
@@ -92,7 +85,7 @@ pub(super) fn check_restarts(core: &Core, changes: &[StateChange]) -> Result<(),
 
 /// Fails if a restart would do something else: get stuck below an unmanaged resource or behind a fencing that keeps failing, or
 /// become a migration to a node whose failure it ends. A busy cluster can't tell.
-fn rehearse_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Refusal> {
+fn rehearse_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Rejection> {
     let restarts = || {
         changes.iter().filter_map(|change| match change {
             StateChange::Forgotten { primitives, node, what: Forget::Parameters } => Some((change, primitives, node)),
@@ -125,12 +118,9 @@ fn rehearse_restarts(core: &Core, changes: &[StateChange]) -> Result<(), Refusal
     let is_in_the_way = |issue: &&Issue| {
         issue.what.category() == ProblemKind::BlockedResource && (issue.subject() == primitive || !known.issues().contains(issue))
     };
-    let why = match (after.problems().find(is_in_the_way), rehearsal.work.first()) {
-        (Some(issue), _) => format!("the restart would get stuck: {issue}"),
-        (None, Some(work)) => {
-            format!("{primitive} would not be restarted; the cluster would {work} instead. Stop the resource and then start it")
-        }
-        (None, None) => format!("the restart would get stuck; 'pengine status' shows what keeps {primitive} running"),
-    };
-    Err(Refusal::Invalid { reason: format!("nothing was changed, because {why}") })
+    Err(match (after.problems().find(is_in_the_way), rehearsal.work.first()) {
+        (Some(issue), _) => Rejection::BlockedRestart(Box::new(issue.clone())),
+        (None, Some(work)) => Rejection::ReplacedRestart(primitive.clone(), Box::new(work.clone())),
+        (None, None) => Rejection::StuckRestart(primitive.clone()),
+    })
 }

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use pengine_control::{Change, ProblemKind, Refusal, ResourceChange};
+use pengine_control::{Change, ProblemKind, ResourceChange};
 
 use crate::core::{Ask, Call, Checks, Core, Rehearsal, Terms};
+use crate::rejection::Rejection;
 
 /// Fails if a move would leave a resource down behind a blocked or unmanaged one. A busy cluster can't tell.
-pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Refusal> {
+pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Rejection> {
     let is_move = match &call.what {
         Ask::Move(wish) => !wish.is_ban,
         Ask::Change(change) => matches!(change, Change::Resource { change: ResourceChange::Move { .. }, .. }),
@@ -25,12 +26,7 @@ pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Refusal> {
     let (verdict, running) = (rehearsal.core.overview().verdict(), rehearsal.running());
     let mut blocked = verdict.problems().filter(|issue| issue.what.category() == ProblemKind::BlockedResource);
     match blocked.find(|issue| ran.contains(issue.subject()) && !running.contains(issue.subject())) {
-        Some(issue) => Err(Refusal::Invalid {
-            reason: format!(
-                "nothing was changed, because the move would stop {0}, and {0} could not start again while it, or a resource that it depends on, is blocked or unmanaged. 'pengine status' shows such resources. On the command line, --force makes the move anyway",
-                issue.subject()
-            ),
-        }),
+        Some(issue) => Err(Rejection::StuckMove(issue.subject().to_owned())),
         None => Ok(()),
     }
 }

@@ -3,9 +3,8 @@
 use pengine::Cib;
 use pengine::cib::ElementRef;
 use pengine::cib::edit::is_id;
-use pengine_control::Refusal;
 
-use super::super::name::RULE;
+use crate::rejection::{RULE, Rejection};
 
 /// The errors of incomplete primitives, each with the primitive's id.
 pub(super) fn incomplete(cib: &Cib) -> Vec<String> {
@@ -26,9 +25,9 @@ fn missing_part(primitive: ElementRef<'_>) -> Option<String> {
 }
 
 /// Refuses incomplete primitives that a change adds. Those that were there before may stay.
-pub(super) fn check(cib: &Cib, before: &[String]) -> Result<(), Refusal> {
+pub(super) fn check(cib: &Cib, before: &[String]) -> Result<(), Rejection> {
     let new = incomplete(cib).into_iter().find(|lack| !before.contains(lack));
-    new.map_or(Ok(()), |reason| Err(Refusal::Invalid { reason }))
+    new.map_or(Ok(()), |reason| Err(Rejection::Mistake(reason)))
 }
 
 #[cfg(test)]

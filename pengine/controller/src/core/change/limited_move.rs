@@ -2,11 +2,12 @@
 
 use pengine::Cib;
 use pengine::cib::edit::MoveLimits;
-use pengine_control::{Change, Refusal, ResourceChange};
+use pengine_control::{Change, ResourceChange};
 use serde::{Deserialize, Serialize};
 
 use super::promotion::{refuse_host_of_bundle, refuse_unfit_primary};
 use super::{Editor, active_instances, present_nodes, resource};
+use crate::rejection::Rejection;
 
 /// A move or a ban that no [`Change`] can say.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -40,7 +41,7 @@ impl Move {
     /// # Errors
     ///
     /// It makes no sense for this document.
-    pub fn make(&self, cib: &mut Cib, is_guarded: bool, now: i64) -> Result<(), Refusal> {
+    pub fn make(&self, cib: &mut Cib, is_guarded: bool, now: i64) -> Result<(), Rejection> {
         let target = self.node.as_deref().filter(|_| !self.is_ban);
         if let Some(node) = self.node.as_deref().filter(|_| self.is_of_primary && is_guarded) {
             refuse_host_of_bundle(cib, &self.resource, node)?;

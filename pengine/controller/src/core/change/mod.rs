@@ -11,6 +11,7 @@ mod promotion;
 mod resource;
 mod sections;
 
+use crate::rejection::Rejection;
 use pengine::cib::ElementRef;
 use pengine::cib::edit::MoveLimits;
 use pengine::record::{Parts, is_instance};
@@ -77,7 +78,7 @@ impl ActiveResources {
 /// # Errors
 ///
 /// The change makes no sense for this document.
-pub fn configure(cib: &mut Cib, change: &Change, active: &ActiveResources, present: Version) -> Result<(), Refusal> {
+pub fn configure(cib: &mut Cib, change: &Change, active: &ActiveResources, present: Version) -> Result<(), Rejection> {
     match change {
         Change::Node { node, change } => node::configure(&mut Editor::new(cib), node, change),
         Change::Resource { resource, change } => {
@@ -119,7 +120,7 @@ pub(super) fn reads_places(change: &Change) -> bool {
 /// # Errors
 ///
 /// There is no such resource.
-pub fn present_nodes(cib: &mut Cib, resource: &str, only_primaries: bool, now: i64) -> Result<Vec<String>, Refusal> {
+pub fn present_nodes(cib: &mut Cib, resource: &str, only_primaries: bool, now: i64) -> Result<Vec<String>, Rejection> {
     let element = Editor::new(cib).resource(resource)?;
     Ok(active_instances(cib, only_primaries, now).origins(cib.element(element), only_primaries))
 }
@@ -132,28 +133,21 @@ fn active_instances(cib: &Cib, only_primaries: bool, now: i64) -> ActiveResource
 }
 
 /// Refuses changes that can't be made as one.
-fn check_several(changes: &[Change]) -> Result<(), Refusal> {
-    let reason = if changes.is_empty() {
-        "the list of changes is empty".to_owned()
-    } else if changes.len() > Change::MAX_SEVERAL {
-        format!("there are {} changes, but at most {} can be applied together in one request", changes.len(), Change::MAX_SEVERAL)
-    } else if changes.iter().any(|change| matches!(change, Change::Several { .. })) {
-        "a list of changes can't contain another list; put all changes into one".to_owned()
-    } else if changes.iter().any(Change::is_of_state) {
-        "only changes of the configuration can be applied together in one request; fencing, restarts, cleanups, tickets and \
-         transient attributes change the cluster's state, so request each of them separately"
-            .to_owned()
-    } else {
-        return Ok(());
-    };
-    Err(Refusal::Invalid { reason })
+fn check_several(changes: &[Change]) -> Result<(), Rejection> {
+    Err(match changes {
+        [] => Rejection::NoChanges,
+        _ if changes.len() > Change::MAX_SEVERAL => Rejection::TooManyChanges(changes.len()),
+        _ if changes.iter().any(|change| matches!(change, Change::Several { .. })) => Rejection::NestedChanges,
+        _ if changes.iter().any(Change::is_of_state) => Rejection::StateAmongChanges,
+        _ => return Ok(()),
+    })
 }
 
 /// Refuses a change that was made from another version of the configuration. The state may differ.
-fn check_base(base: Option<Version>, present: Version) -> Result<(), Refusal> {
+fn check_base(base: Option<Version>, present: Version) -> Result<(), Rejection> {
     let configuration = |version: Version| (version.admin_epoch, version.epoch);
     match base {
-        Some(base) if configuration(base) != configuration(present) => Err(Refusal::Stale { base, present }),
+        Some(base) if configuration(base) != configuration(present) => Err(Refusal::Stale { base, present }.into()),
         _ => Ok(()),
     }
 }

@@ -1,12 +1,13 @@
 //! Changes of nodes.
 
 use pengine::cib::is_true;
-use pengine_control::{Lifetime, NodeChange, Refusal};
+use pengine_control::{Lifetime, NodeChange};
 
 use super::Editor;
+use crate::rejection::Rejection;
 
 /// Makes a change of a node's configuration.
-pub(super) fn configure(editor: &mut Editor<'_>, node: &str, change: &NodeChange) -> Result<(), Refusal> {
+pub(super) fn configure(editor: &mut Editor<'_>, node: &str, change: &NodeChange) -> Result<(), Rejection> {
     let on = |on: bool| on.then_some("on");
     match change {
         NodeChange::Standby { on: standby } => set_permanent_attribute(editor, node, "standby", on(*standby)),
@@ -17,7 +18,7 @@ pub(super) fn configure(editor: &mut Editor<'_>, node: &str, change: &NodeChange
             set_permanent_attribute(editor, node, name, value.as_deref())
         }
         NodeChange::Fence | NodeChange::ConfirmOff | NodeChange::Attribute { lifetime: Lifetime::Reboot, .. } => {
-            editor.node_name(node).map(|_| ())
+            Ok(editor.node_name(node).map(drop)?)
         }
     }
 }
@@ -27,13 +28,13 @@ pub(super) fn configure(editor: &mut Editor<'_>, node: &str, change: &NodeChange
 /// # Errors
 ///
 /// If there is no such node or no name, or if that would put a bundle node into maintenance.
-pub fn set_permanent_attribute(editor: &mut Editor<'_>, node: &str, name: &str, value: Option<&str>) -> Result<(), Refusal> {
+pub fn set_permanent_attribute(editor: &mut Editor<'_>, node: &str, name: &str, value: Option<&str>) -> Result<(), Rejection> {
     if name.is_empty() {
-        return Err(Refusal::Invalid { reason: "an attribute needs a name".to_owned() });
+        return Err(Rejection::NamelessAttribute);
     }
     refuse_bundle_maintenance(editor, node, name, value)?;
     if value.is_none() && editor.node(node).is_err() {
-        return editor.node_name(node).map(|_| ());
+        return Ok(editor.node_name(node).map(drop)?);
     }
     let element = editor.node_entry(node)?;
     let id = format!("nodes-{}", editor.tree().get(element).id().unwrap_or(node));
@@ -47,16 +48,12 @@ pub(in crate::core) fn refuse_bundle_maintenance(
     node: &str,
     name: &str,
     value: Option<&str>,
-) -> Result<(), Refusal> {
+) -> Result<(), Rejection> {
     if name == "maintenance"
         && value.is_some_and(is_true)
         && let Some(bundle) = editor.bundle_that_creates(node)
     {
-        let reason = format!(
-            "{node} is a node of the bundle {bundle}, and maintenance of that node would not keep the cluster from stopping its \
-             container. Put the bundle into maintenance instead: pengine resource maintenance {bundle} on"
-        );
-        return Err(Refusal::Invalid { reason });
+        return Err(Rejection::MaintenanceOfBundleNode { node: node.to_owned(), bundle: bundle.to_owned() });
     }
     Ok(())
 }

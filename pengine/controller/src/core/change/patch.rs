@@ -8,6 +8,7 @@ use pengine_control::Refusal;
 use super::Editor;
 use super::short_list;
 use crate::core::own_schema::parse_noting_schema;
+use crate::rejection::{Rejection, SEE_CONFIGURATION};
 
 /// The sections of a configuration.
 pub const SECTIONS: [&str; 10] = [
@@ -26,21 +27,17 @@ pub const SECTIONS: [&str; 10] = [
 const REFERENCES: [&str; 3] = ["role", "resource_ref", "obj_ref"];
 
 /// Parses the document that will replace the present one.
-pub(super) fn replacement(xml: &str) -> Result<Cib, Refusal> {
-    parse_noting_schema(xml).map_err(|error| invalid(format!("the configuration is not valid: {error}")))
-}
-
-fn invalid(reason: String) -> Refusal {
-    Refusal::Invalid { reason }
+pub(super) fn replacement(xml: &str) -> Result<Cib, Rejection> {
+    parse_noting_schema(xml).map_err(|error| Rejection::UnreadableConfiguration(error.to_string()))
 }
 
 /// Makes the changes of a patch in order, or none of them.
-pub(super) fn apply(editor: &mut Editor<'_>, xml: &str) -> Result<(), Refusal> {
+pub(super) fn apply(editor: &mut Editor<'_>, xml: &str) -> Result<(), Rejection> {
     // The parser needs a whole document. The element around the patch changes only the column in errors.
     let wrapped = Cib::parse(format!("<cib validate-with=\"none\">{xml}</cib>"));
-    let patch = wrapped.map_err(|error| invalid(format!("the patch is not valid: {error}")))?;
+    let patch = wrapped.map_err(|error| Rejection::UnreadablePatch(error.to_string()))?;
     // `modify` calls itself for each level.
-    check_element(patch.root()).map_err(|problem| invalid(problem.to_string()))?;
+    check_element(patch.root())?;
     let mut steps: Vec<ElementRef<'_>> = Vec::new();
     for element in patch.root().children().filter(|element| element.name() != "status") {
         match element.name() {
@@ -49,12 +46,12 @@ pub(super) fn apply(editor: &mut Editor<'_>, xml: &str) -> Result<(), Refusal> {
         }
     }
     if steps.is_empty() {
-        return Err(invalid("the patch changes nothing; it needs <create>, <modify> or <delete>".to_owned()));
+        return Err(Rejection::EmptyPatch);
     }
     steps.into_iter().try_for_each(|step| carry_out(editor, step))
 }
 
-fn carry_out(editor: &mut Editor<'_>, step: ElementRef<'_>) -> Result<(), Refusal> {
+fn carry_out(editor: &mut Editor<'_>, step: ElementRef<'_>) -> Result<(), Rejection> {
     match step.name() {
         "create" => {
             let parent = step.attr("parent").unwrap_or_default();
@@ -71,12 +68,12 @@ fn carry_out(editor: &mut Editor<'_>, step: ElementRef<'_>) -> Result<(), Refusa
             editor.tree().remove(present);
             Ok(())
         }),
-        other => Err(invalid(format!("a patch consists of <create>, <modify> and <delete>, not of <{other}>"))),
+        other => Err(Rejection::UnknownPatchStep(other.to_owned())),
     }
 }
 
 /// The element that gets the new ones: the one with this id, or else the section with this name.
-fn place(editor: &mut Editor<'_>, parent: &str) -> Result<ElementId, Refusal> {
+fn place(editor: &mut Editor<'_>, parent: &str) -> Result<ElementId, Rejection> {
     if let Some(element) = editor.with_id(parent) {
         return Ok(element);
     }
@@ -84,13 +81,13 @@ fn place(editor: &mut Editor<'_>, parent: &str) -> Result<ElementId, Refusal> {
         return Ok(editor.section(parent));
     }
     let what = "element or section".to_owned();
-    Err(Refusal::Unknown { what, id: parent.to_owned(), known: short_list(SECTIONS.into_iter()) })
+    Err(Refusal::Unknown { what, id: parent.to_owned(), known: short_list(SECTIONS.into_iter()) }.into())
 }
 
-fn create(editor: &mut Editor<'_>, parent: ElementId, element: ElementRef<'_>) -> Result<(), Refusal> {
+fn create(editor: &mut Editor<'_>, parent: ElementId, element: ElementRef<'_>) -> Result<(), Rejection> {
     for id in element.descendants().filter(|new| !REFERENCES.contains(&new.name())).filter_map(ElementRef::id) {
         if editor.configuration().any(|at| at.id() == Some(id) && !REFERENCES.contains(&at.name())) {
-            return Err(invalid(format!("an element with the id '{id}' already exists; modify it, or choose another id")));
+            return Err(Rejection::DuplicateId(id.to_owned()));
         }
     }
     editor.tree().add_copy(Some(parent), element);
@@ -98,21 +95,19 @@ fn create(editor: &mut Editor<'_>, parent: ElementId, element: ElementRef<'_>) -
 }
 
 /// The present element that an element of a patch means.
-fn find(editor: &Editor<'_>, element: ElementRef<'_>) -> Result<ElementId, Refusal> {
+fn find(editor: &Editor<'_>, element: ElementRef<'_>) -> Result<ElementId, Rejection> {
     let Some(id) = element.id() else {
-        return Err(invalid(format!("<{}> has no id to find it by", element.name())));
+        return Err(Rejection::MissingId(element.name().to_owned()));
     };
     let (name, wanted) = (element.name(), Some(id));
     let mut alike = editor.configuration().filter(|at| at.name() == name && at.id() == wanted).map(ElementRef::element_id);
-    match (alike.next(), alike.next(), editor.with_id(id)) {
+    let (element, same_id, id) = (name.to_owned(), editor.with_id(id), id.to_owned());
+    match (alike.next(), alike.next(), same_id) {
         (Some(only), None, _) => Ok(only),
-        (Some(_), Some(_), _) => Err(invalid(format!(
-            "there are several <{name} id=\"{id}\">, and a patch can't tell them apart; use 'pengine cib replace'"
-        ))),
-        (None, _, Some(other)) => Err(invalid(format!("'{id}' is the id of <{}>, not of <{name}>", editor.get(other).name()))),
+        (Some(_), Some(_), _) => Err(Rejection::AmbiguousId { element, id }),
+        (None, _, Some(other)) => Err(Rejection::IdOfAnother { element, id, found: editor.get(other).name().to_owned() }),
         (None, _, None) => {
-            let (what, known) = (format!("<{name}> with the id"), "see 'pengine cib query'".to_owned());
-            Err(Refusal::Unknown { what, id: id.to_owned(), known })
+            Err(Refusal::Unknown { what: format!("<{name}> with the id"), id, known: SEE_CONFIGURATION.to_owned() }.into())
         }
     }
 }

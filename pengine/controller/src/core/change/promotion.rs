@@ -6,34 +6,28 @@ use pengine::careful::failed_promotions;
 use pengine::cib::ElementRef;
 use pengine::record::is_made_for;
 use pengine::{Cib, Settings, base_name};
-use pengine_control::Refusal;
 
+use crate::rejection::Rejection;
 use crate::verdict::Remedy;
 
 /// Fails if the target for the primary of a bundle is not one of the bundle's nodes. The scheduler would ignore the constraint.
-pub(super) fn refuse_host_of_bundle(cib: &Cib, resource: &str, node: &str) -> Result<(), Refusal> {
+pub(super) fn refuse_host_of_bundle(cib: &Cib, resource: &str, node: &str) -> Result<(), Rejection> {
     let bundles = cib.section("resources").into_iter().flat_map(|all| all.children_named("bundle"));
     let mut around = bundles.filter(|bundle| bundle.descendants().any(|element| element.id() == Some(resource)));
     let Some(bundle) = around.find(|bundle| !is_made_for(node, *bundle)).and_then(ElementRef::id) else { return Ok(()) };
-    let reason = format!(
-        "the primary of {bundle} runs in a container. Instead of {node}, name the node inside a container ({bundle}-0, \
-         {bundle}-1 and so on); 'pengine status' shows which cluster node hosts each container"
-    );
-    Err(Refusal::Invalid { reason })
+    Err(Rejection::PrimaryOnHost { node: node.to_owned(), bundle: bundle.to_owned() })
 }
 
 /// Fails if a promotion has failed on this node, or if the agent gives promotion scores only to others. The constraint would override
 /// those, and promote old data.
-pub(super) fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i64) -> Result<(), Refusal> {
+pub(super) fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i64) -> Result<(), Rejection> {
     let clone =
         cib.section("resources").into_iter().flat_map(ElementRef::descendants).find(|element| element.id() == Some(resource));
     let ids: BTreeSet<&str> = clone.into_iter().flat_map(ElementRef::descendants).filter_map(ElementRef::id).collect();
     let failed = failed_promotions(cib, &Settings { now, ..Settings::default() });
     if failed.iter().any(|(primitive, nodes)| ids.contains(primitive.as_str()) && nodes.contains(node)) {
         let cleanup = Remedy::Cleanup { resource: resource.to_owned(), node: Some(node.to_owned()) };
-        let reason =
-            format!("nothing was changed, because the promotion has failed on {node}; fix the cause, and run '{cleanup}'");
-        return Err(Refusal::Invalid { reason });
+        return Err(Rejection::FailedPromotion { node: node.to_owned(), cleanup });
     }
     let is_score = |pair: &ElementRef<'_>| {
         let primitive = pair.attr("name").and_then(|name| name.strip_prefix("master-"));
@@ -46,9 +40,5 @@ pub(super) fn refuse_unfit_primary(cib: &Cib, resource: &str, node: &str, now: i
     if fit.is_empty() || fit.iter().any(|name| name.eq_ignore_ascii_case(node)) {
         return Ok(());
     }
-    let reason = format!(
-        "nothing was changed, because {resource} has no promotion score on {node}, or a negative one; the data there \
-         may be outdated. --force adds the constraint anyway, but the agent's score may still prevent the promotion"
-    );
-    Err(Refusal::Invalid { reason })
+    Err(Rejection::NoPromotionScore { resource: resource.to_owned(), node: node.to_owned() })
 }

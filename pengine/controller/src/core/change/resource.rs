@@ -6,10 +6,11 @@ use pengine::Cib;
 use pengine::cib::edit::{IS_MANAGED, MoveKind, MoveLimits, TARGET_ROLE, add_move, moves, pairs_named, remove_moves};
 use pengine::cib::{ElementId, ElementRef, is_true};
 use pengine::record::{Parts, is_made_for};
-use pengine_control::{Refusal, ResourceChange};
+use pengine_control::ResourceChange;
 use serde::{Deserialize, Serialize};
 
 use super::{ActiveResources, Editor};
+use crate::rejection::Rejection;
 
 /// What to forget of a resource's history.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -49,12 +50,10 @@ pub(super) fn configure(
     change: &ResourceChange,
     active: &ActiveResources,
     limits: MoveLimits,
-) -> Result<(), Refusal> {
+) -> Result<(), Rejection> {
     let (root, resource) = (editor.root().element_id(), editor.resource(id)?);
     if limits.is_of_primary && !is_promotable(editor.tree().get(resource)) {
-        return Err(Refusal::Invalid {
-            reason: format!("'{id}' has no promoted role: it is not a promotable clone or bundle, nor a part of one"),
-        });
+        return Err(Rejection::NotPromotable(id.to_owned()));
     }
     let bundle = Parts::below(editor.get(resource)).bundle().map(ElementRef::element_id);
     match change {
@@ -69,9 +68,7 @@ pub(super) fn configure(
             // An instance is tied to its container, so only the promoted role can move there.
             let is_inside = bundle.is_some_and(|bundle| is_made_for(&node, editor.get(bundle)));
             if is_inside && !is_promotable(editor.get(resource)) {
-                let reason =
-                    format!("{node} is the node inside a container of {id}. Name the cluster node that should run the container");
-                return Err(Refusal::Invalid { reason });
+                return Err(Rejection::MoveIntoContainer { node, bundle: id });
             }
             let limits = MoveLimits { is_of_primary: limits.is_of_primary || is_inside, ..limits };
             // Bans from other nodes still count at the next failover.
@@ -124,17 +121,13 @@ fn only_node(
     id: &str,
     at: &ActiveResources,
     limits: MoveLimits,
-) -> Result<String, Refusal> {
+) -> Result<String, Rejection> {
     let nodes = at.origins(editor.get(resource), limits.is_of_primary);
-    let reason = match &nodes[..] {
-        [node] => return Ok(node.clone()),
-        [] => format!("'{id}' runs nowhere, so there is no node to move it from; name a node"),
-        several => format!(
-            "'{id}' runs on several nodes ({}); to take it off one of them, run 'pengine resource ban {id} NODE'",
-            several.join(", ")
-        ),
-    };
-    Err(Refusal::Invalid { reason })
+    match &nodes[..] {
+        [node] => Ok(node.clone()),
+        [] => Err(Rejection::MoveFromNowhere(id.to_owned())),
+        _ => Err(Rejection::MoveFromSeveral { resource: id.to_owned(), nodes }),
+    }
 }
 
 /// The id for location constraints of a resource. Instances are placed by their clone or bundle.

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
-use pengine_control::Refusal;
 
 use super::SECTIONS;
+use crate::rejection::Rejection;
 
 /// The sections that each configuration has.
 const REQUIRED: [&str; 4] = ["crm_config", "nodes", "resources", "constraints"];
@@ -25,16 +25,16 @@ impl Layout {
     }
 
     /// Refuses a changed document with a new mistake, or without a section that was in use.
-    pub(super) fn check(&self, changed: &Cib) -> Result<(), Refusal> {
+    pub(super) fn check(&self, changed: &Cib) -> Result<(), Rejection> {
         let missing = || {
-            let name = self.filled.iter().find(|name| section(changed, name).is_none())?;
-            Some(format!(
-                "the new configuration has no section <{name}>; edit the complete output of 'pengine cib query', or \
-                 write <{name}/> to remove everything in that section"
-            ))
+            self.filled
+                .iter()
+                .copied()
+                .find(|name| section(changed, name).is_none())
+                .map(|name| Rejection::MissingSection(name.to_owned()))
         };
         let mistake = mistakes(changed).into_iter().find(|mistake| !self.mistakes.contains(mistake));
-        mistake.or_else(missing).map_or(Ok(()), |reason| Err(Refusal::Invalid { reason }))
+        mistake.map(Rejection::Mistake).or_else(missing).map_or(Ok(()), Err)
     }
 }
 

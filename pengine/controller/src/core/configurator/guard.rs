@@ -5,16 +5,16 @@ use pengine::check::{
 };
 use pengine::cib::ElementRef;
 use pengine::{Cib, Severity};
-use pengine_control::{AgentRequest, Change, CibChange, NodeChange, Refusal};
+use pengine_control::{AgentRequest, Change, CibChange, NodeChange};
 use serde::{Deserialize, Serialize};
 
 use super::{ConfigurationChange, PendingChange};
 use crate::core::context::Context;
 use crate::core::{Draft, acls_are_enabled};
+use crate::rejection::Rejection;
 
 /// How many errors a refusal names.
 const NAMED: usize = 5;
-const OVERRIDE: &str = "On the command line, --force saves the change anyway";
 
 /// The errors that keep a change from being made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -47,15 +47,15 @@ impl Checks {
     }
 
     /// Fails for a node attribute that the cluster would read otherwise than it is meant.
-    pub(in crate::core) fn check_attribute(self, name: &str, value: Option<&str>) -> Result<(), Refusal> {
+    pub(in crate::core) fn check_attribute(self, name: &str, value: Option<&str>) -> Result<(), Rejection> {
         let problem = value
             .filter(|_| self != Self::Nothing)
             .and_then(|value| name_problem(name).or_else(|| node_attribute_problem(name, value)));
-        problem.map_or(Ok(()), |reason| Err(Refusal::Invalid { reason }))
+        problem.map_or(Ok(()), |reason| Err(Rejection::Mistake(reason)))
     }
 
     /// The same for the attributes that a change sets. Also fails for a typo in the name of an attribute or a ticket.
-    pub(in crate::core) fn check_names(self, change: &Change, cib: &Cib) -> Result<(), Refusal> {
+    pub(in crate::core) fn check_names(self, change: &Change, cib: &Cib) -> Result<(), Rejection> {
         let typo = match change {
             Change::Node { change: NodeChange::Attribute { name, value, .. }, .. } => {
                 self.check_attribute(name, value.as_deref())?;
@@ -68,7 +68,7 @@ impl Checks {
             _ => None,
         };
         match typo.filter(|_| self == Self::All) {
-            Some(typo) => Err(Refusal::Invalid { reason: format!("nothing was changed, because {typo} {OVERRIDE}") }),
+            Some(typo) => Err(Rejection::Typo(typo)),
             None => Ok(()),
         }
     }
@@ -84,9 +84,9 @@ pub(in crate::core) fn may_write_anything(change: &Change) -> bool {
 }
 
 /// Fails if a change brings a name that no pair may have. Those that are stored already may stay.
-fn check_new_names(before: &Cib, after: &Cib) -> Result<(), Refusal> {
+fn check_new_names(before: &Cib, after: &Cib) -> Result<(), Rejection> {
     let new = pair_names(after).find_map(|name| name_problem(name).filter(|_| pair_names(before).all(|known| known != name)));
-    new.map_or(Ok(()), |problem| Err(Refusal::Invalid { reason: format!("nothing was changed, because {problem}") }))
+    new.map_or(Ok(()), |problem| Err(Rejection::UnusableName(problem)))
 }
 
 fn pair_names(cib: &Cib) -> impl Iterator<Item = &str> {
@@ -94,7 +94,7 @@ fn pair_names(cib: &Cib) -> impl Iterator<Item = &str> {
     elements.filter(|element| element.name() == "nvpair").filter_map(|pair| pair.attr("name"))
 }
 
-pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: &Draft) -> Result<(), Refusal> {
+pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: &Draft) -> Result<(), Rejection> {
     let checks = pending.terms.checks;
     if checks != Checks::Nothing {
         check_new_names(context.document.cib(), &draft.cib)?;
@@ -135,7 +135,5 @@ pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: 
         format!("{place}{message} [{}]", code.name())
     };
     let more = errors.len().checked_sub(NAMED).filter(|&more| more > 0).map(|more| format!("and {more} more"));
-    let errors: Vec<String> = errors.iter().take(NAMED).map(describe).chain(more).collect();
-    let reason = format!("nothing was changed, because the change has errors: {}. Correct them. {OVERRIDE}", errors.join(". "));
-    Err(Refusal::Invalid { reason })
+    Err(Rejection::Findings(errors.iter().take(NAMED).map(describe).chain(more).collect()))
 }

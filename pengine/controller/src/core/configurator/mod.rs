@@ -8,7 +8,6 @@ mod own_settings;
 pub(super) mod removal;
 mod replaced_agents;
 mod restoration;
-pub(super) mod stuck_removal;
 mod unfenced_devices;
 
 use std::collections::VecDeque;
@@ -22,7 +21,7 @@ use super::attributes::newest_attribute;
 use super::calls::agents::configure_for_agent;
 use super::change::{self, Move};
 use super::context::Context;
-use super::document::{Draft, version_of};
+use super::document::Draft;
 use super::executor::removed_order::note_stop_order;
 use super::fencing::FencerInput;
 use super::fencing::failures::{fences_differently, has_fence_devices_of};
@@ -34,14 +33,15 @@ use super::obstacles;
 use super::option::align_renamed_options;
 use super::remotes::removal::check_removed_remotes;
 use super::storable::check_configuration;
-use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StartState, StateChange, StuckRemoval, Terms};
+use super::version_of;
+use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StartState, StateChange, Terms};
+use crate::rejection::{Aftermath, Rejection, Risk, StuckRemoval};
 use guard::check_findings;
 use held_changes::HeldChanges;
 use monitor_settings::{monitor_settings, renew_monitors};
 use own_settings::{write_own_options, write_start_states};
 use removal::{check_removal_of_failed, check_stoppable, configured_primitives};
 use replaced_agents::{configured_agents, forget_replaced_agents};
-use stuck_removal::Aftermath;
 
 /// A change that is not saved yet.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -71,7 +71,7 @@ impl PendingChange {
     }
 
     /// The answer when it has been made, or has failed.
-    fn answer(&self, result: Result<Version, Refusal>) -> Answer {
+    fn answer(&self, result: Result<Version, Rejection>) -> Answer {
         match (&self.stage, result, &self.change) {
             (Stage::Restoring(stuck), result, _) => {
                 let aftermath =
@@ -84,7 +84,7 @@ impl PendingChange {
         }
     }
 
-    fn reply(&self, context: &mut Context, result: Result<Version, Refusal>) {
+    fn reply(&self, context: &mut Context, result: Result<Version, Rejection>) {
         context.reply_to(self.address, self.answer(result));
     }
 }
@@ -283,7 +283,7 @@ impl Configurator {
                 Ok(draft) if !self.needs_saving(context, &pending, &draft) => {
                     // If corrections have undone the whole change, a success would be a lie.
                     let result = if pending.change.is_by_person() && !draft.corrections.is_empty() {
-                        Err(Refusal::Invalid { reason: format!("nothing was changed: {}", draft.corrections.join("; ")) })
+                        Err(Rejection::Corrected(draft.corrections.clone()))
                     } else {
                         end_transient_switches(context, &pending.change);
                         self.keep_requested_stops(context, &pending);
@@ -365,7 +365,7 @@ impl Configurator {
                          removal, or start them again"
                     )
                 };
-                pending.reply(context, Err(Refusal::NotSaved { reason }));
+                pending.reply(context, Err(Refusal::NotSaved { reason }.into()));
             }
         }
         self.save_next(context);
@@ -388,27 +388,17 @@ fn repairs_fencing(context: &Context, pending: &PendingChange) -> bool {
 
 /// Fails if a change may be lost later. One that repairs fencing is let through, because only fencing can end the doubt. If it is
 /// lost, the other side's fencing has worked without it.
-pub(super) fn check_authority(context: &Context, repairs_fencing: impl FnOnce() -> bool) -> Result<(), Refusal> {
+pub(super) fn check_authority(context: &Context, repairs_fencing: impl FnOnce() -> bool) -> Result<(), Rejection> {
     if !context.members.online().quorum {
-        return Err(Refusal::NoQuorum);
+        return Err(Refusal::NoQuorum.into());
     }
-    let reason = match authority(context) {
-        Authority::Full => return Ok(()),
-        Authority::Contested if repairs_fencing() => return Ok(()),
-        Authority::Contested => {
-            "a lost node is not fenced yet. If it is still running, it may fence this node, and the change would \
-                                 be lost. Repair fencing, or run 'pengine node confirm-off' if you are certain that the node is \
-                                 powered off, or use --force and accept that the change may be lost"
-                .to_owned()
-        }
-        Authority::TooFewDaemons => format!(
-            "pengined runs on only {} of {} nodes, so the configuration of the others could replace this one later. Start pengined on \
-             more nodes, or use --force and accept that the change may be lost",
-            context.members.online().members.len(),
-            context.members.node_list().nodes.len()
-        ),
-    };
-    Err(Refusal::NotSaved { reason })
+    let (online, all) = (context.members.online().members.len(), context.members.node_list().nodes.len());
+    match authority(context) {
+        Authority::Full => Ok(()),
+        Authority::Contested if repairs_fencing() => Ok(()),
+        Authority::Contested => Err(Risk::Contested.into()),
+        Authority::TooFewDaemons => Err(Risk::TooFewDaemons { online, all }.into()),
+    }
 }
 
 fn demand_of(context: &Context, pending: &PendingChange) -> SaveDemand {
@@ -429,7 +419,7 @@ fn raises_version(context: &Context, pending: &PendingChange) -> bool {
 }
 
 /// The document with a change in it.
-pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<Draft, Refusal> {
+pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<Draft, Rejection> {
     let present = context.document.version();
     let mut reconciliation = Reconciliation::Change(context.document.cib());
     let mut corrections = Vec::new();
@@ -453,7 +443,7 @@ pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<D
         if matches!(change, ConfigurationChange::ReconcileNodes) {
             write_start_states(context, cib);
         }
-        Ok(())
+        Ok::<_, Rejection>(())
     };
     let draft = match change {
         ConfigurationChange::Move(..) => context.document.draft(make)?,

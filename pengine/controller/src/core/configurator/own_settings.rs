@@ -2,13 +2,13 @@
 
 use pengine::Cib;
 use pengine::cib::is_true;
-use pengine_control::Refusal;
 
 use crate::core::calls::agents::permanent_attribute;
 use crate::core::change::{Editor, set_option, set_permanent_attribute};
 use crate::core::context::Context;
 use crate::core::option::OptionValues;
 use crate::core::{Document, StartState};
+use crate::rejection::Rejection;
 
 /// The version of Pacemaker whose decisions the daemon takes, and its own. Agents compare the first numbers.
 const DC_VERSION: &str = concat!("3.0.2-pengined-", env!("CARGO_PKG_VERSION"));
@@ -20,7 +20,7 @@ impl StartState {
     }
 
     /// Puts a node into this state.
-    pub(super) fn write(self, context: &Context, cib: &mut Cib, node: &str) -> Result<(), Refusal> {
+    pub(super) fn write(self, context: &Context, cib: &mut Cib, node: &str) -> Result<(), Rejection> {
         if self.holds(&context.document, node) {
             return Ok(());
         }

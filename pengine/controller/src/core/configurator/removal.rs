@@ -21,15 +21,13 @@ use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
 use serde::{Deserialize, Serialize};
 
 use super::restoration::keep_undo;
-use super::stuck_removal::{Aftermath, Trouble};
 use super::{ConfigurationChange, Configurator, PendingChange, Stage};
 use crate::core::change::stop_primitives;
 use crate::core::context::Context;
 use crate::core::document::{Draft, base_name};
 use crate::core::shared::RemovalUndo;
-use crate::core::{
-    Answer, Author, Caller, Checks, DAEMON, OnStuckRemoval, StuckRemoval, Terms, Unstoppable, Work, stops_before_removal,
-};
+use crate::core::{Answer, Author, Caller, Checks, DAEMON, OnStuckRemoval, Terms, Work};
+use crate::rejection::{Aftermath, Rejection, StuckRemoval, Trouble, Unstoppable, stops_before_removal};
 
 /// The ids of primitives.
 type Ids = BTreeSet<String>;
@@ -134,7 +132,7 @@ impl Configurator {
     /// Refuses the change that waits for a configuration that could not be saved.
     pub(super) fn abandon_removal(&mut self, context: &mut Context, version: Version, reason: &str) {
         if let Some(index) = self.removals.iter().position(|removal| removal.stopping.1 == version) {
-            self.removals.remove(index).requested.reply(context, Err(Refusal::NotSaved { reason: reason.to_owned() }));
+            self.removals.remove(index).requested.reply(context, Err(Refusal::NotSaved { reason: reason.to_owned() }.into()));
         }
     }
 
@@ -211,7 +209,7 @@ impl Configurator {
                 let change = ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, base: None }));
                 self.make_or_refuse(context, PendingChange { change, ..pending });
             }
-            Err(error) => pending.reply(context, Err(Refusal::Invalid { reason: error.to_string() })),
+            Err(error) => pending.reply(context, Err(error.into())),
         }
     }
 }
@@ -229,7 +227,7 @@ fn is_known_not_to_stop(context: &Context, primitives: &Ids, stopping: &Draft) -
 }
 
 /// Fails if a change removes what runs and is blocked or unmanaged, and its caller wants everything stopped in order.
-pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, changed: &Cib) -> Result<(), Refusal> {
+pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, changed: &Cib) -> Result<(), Rejection> {
     if pending.terms.on_stuck_removal == OnStuckRemoval::InsistIfKnown || !matches!(pending.stage, Stage::Requested) {
         return Ok(());
     }
@@ -238,11 +236,11 @@ pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, change
     let running = active.iter().filter(|instance| stops_before_removal(&instance.agent));
     let running = running.map(|instance| (base_name(&instance.name), instance.managed, instance.blocked));
     let found = Unstoppable::among(running);
-    found.map_or(Ok(()), |found| Err(Refusal::Invalid { reason: found.to_string() }))
+    found.map_or(Ok(()), |found| Err(Rejection::Unstoppable(found)))
 }
 
 /// Fails if a change removes a blocked primitive, and so gets its node fenced: the primitive loses its `on-fail=block`.
-pub(super) fn check_removal_of_failed(context: &Context, changed: &Cib) -> Result<(), Refusal> {
+pub(super) fn check_removal_of_failed(context: &Context, changed: &Cib) -> Result<(), Rejection> {
     let active = instances(context, &running_and_removed(context, changed));
     let mut blocked = active.iter().filter(|primitive| primitive.blocked).peekable();
     if blocked.peek().is_none() {
@@ -254,11 +252,7 @@ pub(super) fn check_removal_of_failed(context: &Context, changed: &Cib) -> Resul
     let Some((primitive, node)) = places.find(|(_, node)| after.contains(*node) && !before.contains(*node)) else {
         return Ok(());
     };
-    let reason = format!(
-        "{primitive} has failed on {node} and is blocked. Removing it also removes its on-fail=block, so {node} would be \
-         fenced. Stop {primitive} by hand, run 'pengine resource cleanup {primitive}', and then remove the resource"
-    );
-    Err(Refusal::Invalid { reason })
+    Err(Rejection::RemovalFences { primitive: primitive.to_owned(), node: node.clone() })
 }
 
 /// The nodes that would be fenced for this document.

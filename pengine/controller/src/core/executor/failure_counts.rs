@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use pengine::careful::{Plan, PlanStep, StepWork, Verb, lasting_failure};
 use pengine::record::remembers_failures;
-use pengine_control::Refusal;
 
 use super::Executor;
 use crate::core::attributes::{INFINITY, number, transient_attributes};
@@ -12,15 +11,13 @@ use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::operation::REPORTED_FAILURE;
 use crate::core::{CallEnd, CallResult, Digests, Operation, StateChange};
+use crate::rejection::Rejection;
 
 impl Executor {
     /// Records a failure that no monitor has found (EXEC-13).
-    pub fn fail_resource(&mut self, context: &mut Context, resource: &str, node: &str) -> Result<(), Refusal> {
+    pub fn fail_resource(&mut self, context: &mut Context, resource: &str, node: &str) -> Result<(), Rejection> {
         if !self.fail_active_instance(context, resource, node, "somebody has reported a failure".to_owned()) {
-            let reason = format!(
-                "no primitive '{resource}' runs on {node}. Only a primitive that the cluster considers running on that node can be marked as failed"
-            );
-            return Err(Refusal::Invalid { reason });
+            return Err(Rejection::NothingToFail { resource: resource.to_owned(), node: node.to_owned() });
         }
         context.request_decision(&format!("a client reported that {resource} has failed on {node}"));
         Ok(())

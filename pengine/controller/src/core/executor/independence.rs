@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use pengine::careful::{AgentInput, Connections, Plan, PlanStep, Verb};
-use pengine::cib::ElementRef;
+use pengine::careful::{AgentInput, Plan, PlanStep, Verb};
+use pengine::cib::{ElementRef, TieGraph, TieKind, resources_share_capacity};
 use pengine::record::{configured_remotes, guest_of, is_made_for};
 use pengine::{Cib, base_name};
 
@@ -42,10 +42,9 @@ pub fn independent_part(plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>
         return plan;
     }
     let busy_nodes: BTreeSet<&str> = busy.iter().map(|busy| busy.node).collect();
-    let connections = Connections::of(cib);
     let owners = Owners::of(cib);
     let busy_ids = busy.iter().map(|busy| owners.id_for(base_name(busy.resource)));
-    let connected = (!connections.are_universal()).then(|| connections.reach(busy_ids));
+    let connected = (!resources_share_capacity(cib)).then(|| TieGraph::of(cib.root(), TieKind::affects_plans).reach(busy_ids));
     // A connection has the name of its node. It waits for the work on that node, and that work waits for it.
     let busy_resources: BTreeSet<&str> = busy.iter().map(|busy| busy.resource).collect();
     let remotes: BTreeSet<String> = configured_remotes(cib.root()).into_iter().map(|remote| remote.name).collect();

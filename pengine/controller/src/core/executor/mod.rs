@@ -163,7 +163,7 @@ impl Executor {
     }
 
     /// Whether a transition, an agent or fencing is running.
-    fn is_busy(&self, context: &Context) -> bool {
+    pub fn is_busy(&self, context: &Context) -> bool {
         !self.transitions.is_empty() || !context.commands.is_empty() || context.shared.fencing.is_active()
     }
 

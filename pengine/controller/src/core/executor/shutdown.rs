@@ -60,7 +60,7 @@ pub(super) fn allow_shutdowns_among(context: &mut Context, transitions: &Transit
         };
         if !held.is_empty() {
             context.warn_once(format!(
-                "{node} can't shut down before these resources have stopped: {}; see 'pengine status'",
+                "{node} can't shut down before these resources have stopped: {}; the status shows why",
                 names(&held)
             ));
             continue;

@@ -1,36 +1,26 @@
 //! Checks whether people may request fencing of a node, or confirm that it is off.
 
 use pengine::Snapshot;
-use pengine_control::Refusal;
 
 use crate::core::RemoteState;
 use crate::core::context::Context;
+use crate::rejection::Rejection;
 
 /// Fails if a node is off or has left in order. Fencing would end nothing, and would hit the node when it comes back.
-pub(in crate::core) fn may_be_fenced(context: &Context, node: &str) -> Result<(), Refusal> {
+pub(in crate::core) fn may_be_fenced(context: &Context, node: &str) -> Result<(), Rejection> {
     if context.remote(node).is_some_and(RemoteState::is_guest) && super::fence_setup(context).is_unfenceable(node) {
-        let reason = format!(
-            "{node} is a guest or bundle node, and has no fence device. To reset it, restart its virtual machine's resource, or ban \
-             its bundle from the container's host and then clear the ban"
-        );
-        return Err(Refusal::Invalid { reason });
+        return Err(Rejection::UnfenceableGuest(node.to_owned()));
     }
     match is_online_or_unclean(context, node) {
-        (false, false) => {
-            let reason = format!(
-                "the cluster already treats {node} as off, for example after fencing or a graceful shutdown, so there is nothing to fence"
-            );
-            Err(Refusal::Invalid { reason })
-        }
+        (false, false) => Err(Rejection::AlreadyOff(node.to_owned())),
         _ => Ok(()),
     }
 }
 
 /// Fails if a node is online, so that it can't be off.
-pub(in crate::core) fn may_confirm_off(context: &Context, node: &str) -> Result<(), Refusal> {
+pub(in crate::core) fn may_confirm_off(context: &Context, node: &str) -> Result<(), Rejection> {
     if is_online_or_unclean(context, node).0 {
-        let reason = format!("{node} is not off. It is an online member of the cluster");
-        return Err(Refusal::Invalid { reason });
+        return Err(Rejection::NotOff(node.to_owned()));
     }
     Ok(())
 }

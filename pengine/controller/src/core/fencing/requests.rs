@@ -1,7 +1,7 @@
 //! Fencing that people and programs ask for (STON-37 to STON-41).
 
 use pengine::careful::{Policy, decide};
-use pengine_control::{FenceAction, Happening, Refusal};
+use pengine_control::{FenceAction, Happening};
 
 use super::procedure::{Activity, Options};
 use super::record::{self, FencingRecord};
@@ -11,6 +11,7 @@ use crate::core::context::Context;
 use crate::core::members::restarts::end_waits;
 use crate::core::shared::{FencingChange, SharedChange};
 use crate::core::{Address, Answer, Caller, FenceRequest, StateChange};
+use crate::rejection::Rejection;
 use crate::verdict::TERMINATE;
 
 impl Fencer {
@@ -30,7 +31,7 @@ impl Fencer {
         };
         let target = match Editor::new(&mut context.document.without_histories()).node_name(&what.node) {
             Ok(target) => target,
-            Err(refusal) => return context.reply_to(Some(address), Answer::Refused(refusal)),
+            Err(refusal) => return context.reply_to(Some(address), Answer::Refused(refusal.into())),
         };
         // A node sends its open requests again in each term.
         let is_its_own = |record: &FencingRecord| key.is_some_and(|key| record.requests.contains(key));
@@ -97,8 +98,11 @@ impl Fencer {
 /// The answer to a request whose fencing has ended.
 pub(super) fn reply_after(context: &Context, record: &FencingRecord) -> Answer {
     let Some(reason) = record.end.as_ref().and_then(|end| end.failure.as_ref()) else { return context.changed() };
-    let verb = if record.unfences() { "unfenced" } else { "fenced" };
-    Answer::Refused(Refusal::Invalid { reason: format!("{} could not be {verb}: {reason}", record.target) })
+    Answer::Refused(Rejection::FailedFencing {
+        node: record.target.clone(),
+        unfences: record.unfences(),
+        reason: reason.to_string(),
+    })
 }
 
 pub(super) fn take_back_terminate(context: &mut Context, node: &str) {

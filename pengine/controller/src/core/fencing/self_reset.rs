@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use pengine::fencing::{FenceSetup, UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogObstacle, watchdog_timeout_ms};
 use pengine::{Cib, Settings};
-use pengine_control::{Happening, Refusal};
+use pengine_control::Happening;
 
 use super::attempt::Step;
 use super::procedure::{Activity, Fencing};
@@ -18,6 +18,7 @@ use crate::core::context::Context;
 use crate::core::shared::{Deadline, FencingChange, SharedChange};
 use crate::core::status_change::node_states;
 use crate::core::{Agent, AgentCall, AgentClass, CallId, Document, StateChange};
+use crate::rejection::Rejection;
 
 /// The attribute that keeps after how many milliseconds a node's watchdog resets it.
 const ATTRIBUTE: &str = "#watchdog";
@@ -116,13 +117,13 @@ pub(in crate::core) fn useless_watchdogs(context: &Context) -> Vec<UselessWatchd
 }
 
 /// Fails if a change of the configuration would make the daemon of an online node end.
-pub(in crate::core) fn check_watchdogs(context: &Context, changed: &Cib) -> Result<(), Refusal> {
+pub(in crate::core) fn check_watchdogs(context: &Context, changed: &Cib) -> Result<(), Rejection> {
     let problem =
         |cib: &Cib, node: &str| watchdog_problem(cib, context.now.epoch_s, node, context.members.watchdogs().get(node).copied());
     // Only nodes that have said who they are have also said whether they have a watchdog.
     let is_fit = |node: &&String| problem(context.document.cib(), node).is_none();
     let mut problems = context.members.details().keys().filter_map(|node| Some((node, problem(changed, node)?)));
-    problems.find(|(node, _)| is_fit(node)).map_or(Ok(()), |(_, reason)| Err(Refusal::Invalid { reason }))
+    problems.find(|(node, _)| is_fit(node)).map_or(Ok(()), |(_, reason)| Err(Rejection::Mistake(reason)))
 }
 
 /// Asks an online target to let its watchdog reset it, or waits for that of a lost one.

@@ -43,7 +43,7 @@ impl Overview<'_> {
             watchdogs.chain(self.unsaved_configurations()).chain(self.nodes_that_cannot_leave()).chain(self.failed_alerts()),
         );
         let obstacles = obstacles::in_cluster(self.context, self.context.document.cib());
-        verdict.extend(obstacles.iter().map(|obstacle| crate::verdict::compat::reported(&obstacle.problem(), false)));
+        verdict.extend(obstacles.iter().map(|obstacle| Issue::reported(&obstacle.problem(), false)));
         let is_unfenced = self.context.settings.has_cluster && self.context.document.is_off(ClusterOption::FencingEnabled);
         let notes =
             unheeded_options(self.context.document.cib()).map(unheeded).chain(is_unfenced.then_some(IssueKind::FencingDisabled));

@@ -55,13 +55,8 @@ impl Overview<'_> {
             ("gauge", "resources_down", "Resources that should run, and run nowhere or have failed.", count(down.len())),
             ("gauge", "resources_unknown", "Resources on lost nodes that are not fenced yet.", count(unknown)),
             ("gauge", "failures", "Failures that have not been cleaned up and have not expired.", count(status.failures.len())),
-            ("gauge", "problems", "Problems that 'pengine status' names.", count(verdict.problems().count())),
-            (
-                "gauge",
-                "notes",
-                "Informational notes in 'pengine status', such as maintenance mode.",
-                count(verdict.notes().count()),
-            ),
+            ("gauge", "problems", "Problems that the status names.", count(verdict.problems().count())),
+            ("gauge", "notes", "Informational notes in the status, such as maintenance mode.", count(verdict.notes().count())),
             ("gauge", "calls_running", "Agent operations that are in progress.", count(self.context.commands.iter().count())),
             ("gauge", "quorum", "Whether this partition has quorum.", u64::from(status.have_quorum)),
         ];

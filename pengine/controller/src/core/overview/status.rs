@@ -1,13 +1,13 @@
-//! The state of the cluster for people.
+//! Completes the status of the CIB with what only the coordinator knows.
 
-use pengine::report::document::{self, PrimitiveStatus, Role};
-use pengine::report::{Chunk, Page, PendingState, StatusOptions};
+use pengine::report::{Chunk, Page, StatusOptions, document};
 use pengine::{Snapshot, base_name};
-use pengine_control::{ClusterStatus, Failure, NodeStatus, ResourceStatus};
+use pengine_control::{ClusterStatus, Failure, ResourceStatus};
 
 use super::Overview;
+use crate::core::command::Work;
 use crate::core::members::restarts::returned_daemons;
-use crate::verdict::{IssueKind, failures};
+use crate::verdict::{IssueKind, pending_word, status_of};
 
 impl Overview<'_> {
     pub(crate) fn status(&self) -> ClusterStatus {
@@ -22,12 +22,33 @@ impl Overview<'_> {
         Snapshot::read(self.context.document.cib(), &self.context.engine_settings()).with_all_failures().status()
     }
 
-    pub(crate) fn status_without_text(&self, status: &document::ClusterStatus) -> ClusterStatus {
-        let (failures, is_rediscovering) = (failures(status), self.is_rediscovering());
-        let mut resources: Vec<ResourceStatus> =
-            status.primitives().into_iter().flat_map(|primitive| self.resource_status(primitive)).collect();
+    pub(crate) fn status_without_text(&self, read: &document::ClusterStatus) -> ClusterStatus {
+        let mut status = ClusterStatus {
+            local_node: self.context.settings.node.clone(),
+            have_quorum: self.context.members.online().quorum,
+            transition: self.executor.status(self.context),
+            ..status_of(self.context.document.cib(), read)
+        };
+        for node in &mut status.nodes {
+            // Only the coordinator answers, so this node is it.
+            node.dc = self.context.is_local(&node.name);
+            if !node.online && self.only_looks_lost(&node.name) {
+                (node.online, node.unclean) = (true, false);
+            }
+        }
+        for resource in &mut status.resources {
+            resource.pending = self.pending(resource).map(str::to_owned).or(resource.pending.take());
+        }
+        if self.is_rediscovering() {
+            self.doubt_failures(&mut status);
+        }
+        status
+    }
+
+    /// Until the probes have ended, only a failed operation shows that a resource has failed.
+    fn doubt_failures(&self, ClusterStatus { resources, failures, .. }: &mut ClusterStatus) {
         let returned = returned_daemons(self.context);
-        for resource in resources.iter_mut().filter(|_| is_rediscovering) {
+        for resource in resources {
             match resource.node.as_deref() {
                 None => {
                     resource.failed = false;
@@ -41,16 +62,6 @@ impl Overview<'_> {
                 }
                 Some(_) => {}
             }
-        }
-        ClusterStatus {
-            local_node: self.context.settings.node.clone(),
-            nodes: status.nodes.iter().map(|node| self.node_status(node)).collect(),
-            resources,
-            failures,
-            have_quorum: self.context.members.online().quorum,
-            transition: self.executor.status(self.context),
-            version: self.context.document.version(),
-            text: String::new(),
         }
     }
 
@@ -75,59 +86,14 @@ impl Overview<'_> {
         self.is_probing().then(|| format!("Note: {}.\n\n", IssueKind::Probing))
     }
 
-    fn node_status(&self, node: &document::NodeStatus) -> NodeStatus {
-        let only_looks_lost = !node.online && self.only_looks_lost(&node.name);
-        NodeStatus {
-            name: node.name.clone(),
-            // The scheduler takes a pending node for online and in standby.
-            online: (node.online && !node.pending) || only_looks_lost,
-            standby: node.standby && !node.pending,
-            maintenance: node.maintenance,
-            // Only the coordinator answers, so this node is it.
-            dc: self.context.is_local(&node.name),
-            unclean: node.unclean && !only_looks_lost,
-        }
-    }
-
-    fn resource_status(&self, primitive: &PrimitiveStatus) -> Vec<ResourceStatus> {
-        // The scheduler takes a pending start or promotion for done. Clients wait for the real role.
-        let role = match primitive.pending {
-            Some(PendingState::Starting) => Role::Stopped,
-            Some(PendingState::Promoting) => Role::Unpromoted,
-            _ => primitive.role,
-        };
-        let nodes = primitive.nodes.iter().map(|node| Some(node.name.clone()));
-        let is_inactive = primitive.nodes.is_empty() || primitive.pending == Some(PendingState::Starting);
-        let nodes: Vec<Option<String>> = if is_inactive { vec![None] } else { nodes.collect() };
-        let on = |node: Option<String>| ResourceStatus {
-            id: primitive.id.clone(),
-            agent: primitive.agent.clone(),
-            role: role.as_str().to_owned(),
-            pending: self.pending(&primitive.name, node.as_deref()),
-            node,
-            managed: primitive.managed,
-            failed: primitive.failed,
-            blocked: primitive.blocked,
-        };
-        nodes.into_iter().map(on).collect()
-    }
-
-    /// What is being done with a resource, on a node or, without a node, anywhere.
-    fn pending(&self, resource: &str, node: Option<&str>) -> Option<String> {
-        let is_there = |at: &str| node.is_none_or(|node| node == at);
-        let commands = self.context.commands.iter().filter(|command| is_there(command.place()));
-        let mut tasks = commands.filter_map(|command| {
-            let key = command.key();
-            let task = key.strip_prefix(resource)?.strip_prefix('_')?.strip_suffix("_0")?;
-            Some(match task {
-                "start" => "starting",
-                "stop" => "stopping",
-                "promote" => "promoting",
-                "demote" => "demoting",
-                "monitor" => ResourceStatus::PROBING,
-                _ => return None,
-            })
-        });
-        tasks.next().map(str::to_owned)
+    /// What is being done with a resource on its node or, if it has none, anywhere. The CIB has no record of a probe that runs.
+    fn pending(&self, resource: &ResourceStatus) -> Option<&'static str> {
+        let is_there = |at: &str| resource.node.as_ref().is_none_or(|node| node == at);
+        self.context.commands.iter().filter(|command| is_there(command.place())).find_map(|command| {
+            let Work::Operation(operation) = &command.work else { return None };
+            // The instances of an anonymous clone have no numbers in operations.
+            let is_own = [&resource.id, base_name(&resource.id)].contains(&&*operation.resource);
+            pending_word(&operation.action).filter(|_| is_own && operation.interval_ms == 0)
+        })
     }
 }

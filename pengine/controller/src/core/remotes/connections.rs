@@ -3,7 +3,7 @@
 use pengine::careful::Idleness;
 use pengine::cib::ElementRef;
 use pengine::record::{Entry, has_failed_stop};
-use pengine_control::{Happening, Refusal};
+use pengine_control::Happening;
 
 use super::channel::{ChannelEnd, Greeting};
 use super::paused_guests::set_paused;
@@ -21,6 +21,7 @@ use crate::core::{
     Answer, CallEnd, CallResult, Caller, Forget, Operation, RecurringKey, StartedInstances, StateChange, Terms, Work,
     configured_nodes, recording,
 };
+use crate::rejection::Rejection;
 
 /// The attribute of a node that wants to leave.
 const SHUTDOWN: &str = "shutdown";
@@ -245,13 +246,10 @@ fn drop_attributes(context: &mut Context, node: &str) {
 }
 
 /// The daemon of a remote node wants to shut down. A refusal tells it to leave its services running (REMOTE-41, REMOTE-43).
-pub(in crate::core) fn request_shutdown(context: &mut Context, by: &Caller) -> Result<Answer, Refusal> {
-    let refusal = |reason: String| Refusal::Invalid { reason };
-    let node = by.remote.as_deref().ok_or_else(|| {
-        refusal("this shutdown request did not come from a remote node; only the daemon of a remote node may send one".to_owned())
-    })?;
+pub(in crate::core) fn request_shutdown(context: &mut Context, by: &Caller) -> Result<Answer, Rejection> {
+    let node = by.remote.as_deref().ok_or(Rejection::ShutdownOfNoRemote)?;
     if context.remote(node).is_some_and(|remote| remote.is_in_maintenance()) {
-        return Err(refusal(format!("{node} is in maintenance, so its services keep running")));
+        return Err(Rejection::ShutdownInMaintenance(node.to_owned()));
     }
     // The request may have waited for a new term, in which the node was fenced.
     if context.host_of(node).is_some() {

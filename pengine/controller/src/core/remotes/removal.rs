@@ -3,13 +3,12 @@
 use pengine::record::{ConfiguredRemote, configured_remotes};
 use pengine::report::document::PrimitiveStatus;
 use pengine::{Cib, Snapshot};
-use pengine_control::Refusal;
 
 use crate::core::context::Context;
-use crate::verdict::short_list;
+use crate::rejection::Rejection;
 
 /// `can_stop_first`: the change has not yet waited for any stops.
-pub(in crate::core) fn check_removed_remotes(context: &Context, changed: &Cib, can_stop_first: bool) -> Result<(), Refusal> {
+pub(in crate::core) fn check_removed_remotes(context: &Context, changed: &Cib, can_stop_first: bool) -> Result<(), Rejection> {
     let kept = configured_remotes(changed.root());
     // A guest stops with its launcher.
     let is_removed = |remote: &&ConfiguredRemote| !remote.is_guest && !kept.contains(remote);
@@ -26,13 +25,8 @@ pub(in crate::core) fn check_removed_remotes(context: &Context, changed: &Cib, c
         let is_usable = status.nodes.iter().any(|at| at.name == node && at.online && !at.unclean && !at.maintenance);
         let will_stop = can_stop_first && is_usable && involved.all(|at| at.managed && !at.blocked && !at.maintenance);
         if !there.is_empty() && !will_stop {
-            let reason = format!(
-                "nothing was changed, because {} may be running on {node}, and the cluster can't stop anything there \
-                 now. If {node} were removed, the cluster would start a second copy elsewhere. First end any maintenance, \
-                 or have {node} fenced. If {node} is off, run 'pengine node confirm-off {node}'",
-                short_list(there.iter().map(|at| at.name.as_str()))
-            );
-            return Err(Refusal::Invalid { reason });
+            let primitives = there.iter().map(|at| at.name.clone()).collect();
+            return Err(Rejection::RemovalOfBusyRemote { node: node.to_owned(), primitives });
         }
     }
     Ok(())

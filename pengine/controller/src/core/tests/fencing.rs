@@ -1,7 +1,8 @@
 //! Fencing that depends on resources, on the configuration, or on the commands of administrators.
 
+use crate::rejection::Rejection;
 use pengine::transition::{Details, ElementKind, GraphAction};
-use pengine_control::{AgentAnswer, AgentRequest, Aim, Change, FenceAction, NodeChange, Refusal, ResourceChange};
+use pengine_control::{AgentAnswer, AgentRequest, Aim, Change, FenceAction, NodeChange, ResourceChange};
 
 use super::Bench;
 use super::bench::*;
@@ -229,7 +230,7 @@ fn the_option_needs_a_watchdog_on_each_node_that_it_covers() {
     assert!(!has_problem("-1", &device("watchdog", &[("pcmk_host_list", "n1")]).replace("fence_test", "fence_watchdog"), None));
     let set = AgentRequest::SetOption { name: BY_WATCHDOG.0.to_owned(), value: Some("-1".to_owned()), set: None };
     let reply = Bench::with_power(&[]).ask(Ask::Agent(set));
-    assert!(matches!(&reply, Answer::Refused(Refusal::Invalid { reason }) if reason.contains("--watchdog")), "{reply:?}");
+    assert!(matches!(&reply, Answer::Refused(Rejection::Mistake(reason)) if reason.contains("--watchdog")), "{reply:?}");
 }
 
 /// STON-14: beside sbd's disks the option is harmless while a device can fence. The status and each change know when it isn't.
@@ -248,5 +249,5 @@ fn a_node_without_a_watchdog_needs_a_device() {
     assert_eq!(count, 0);
     let change = pengine_control::Change::Cib(pengine_control::CibChange::Replace { xml: by_level.to_xml(), base: None });
     let reply = bench.ask(Ask::Change(change));
-    assert!(matches!(&reply, Answer::Refused(Refusal::Invalid { reason }) if reason.contains("sbd has disks")), "{reply:?}");
+    assert!(matches!(&reply, Answer::Refused(Rejection::Obstacle(obstacle)) if obstacle.contains("sbd has disks")), "{reply:?}");
 }

@@ -1,34 +1,47 @@
-//! Sets the node attributes that agents would set. A simulated agent only succeeds, so nothing would be promoted without this.
+//! What the agents of a cluster do in an audit, by their models: they set node attributes, and refuse some starts.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 
 use super::premises::{Assumption, Premises, has_live_state};
-use super::services::{leaves, promotable_clone};
-use crate::agent::{AfterStop, AgentAttribute};
+use super::services::leaves;
+use crate::agent::{Activity, AgentAttribute, AgentModel, DataLock, Instance, Reply};
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::Event;
-use crate::cib::{Cib, ElementRef};
-use crate::model::{Cluster, NodeId, ResourceId, SchedulerState, parameters};
+use crate::cib::{Cib, ElementRef, NameValues};
+use crate::model::{Cluster, NodeId, ResourceId, Role, SchedulerState, Task, parameters};
 use crate::read::history::matching::base_name;
 use crate::transition::{ActionWork, ExecutableAction};
 
-/// The attributes that matter for decisions, by the configured ids of the primitives that set them.
+/// The agents that do more than succeed, by the configured ids of their primitives.
 #[derive(Debug, Default)]
-pub(super) struct Agents(FxHashMap<String, Vec<Setter>>);
+pub(super) struct Agents {
+    /// Each change of an attribute interrupts the transition, even if no rule reads it.
+    setters: FxHashMap<String, Vec<Setter>>,
+    /// The agents that lock the data of a primary.
+    locking: FxHashMap<String, AgentModel>,
+}
+
+/// The locks of these agents, by primitive and node.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Locks(BTreeMap<(String, String), DataLock>);
 
 #[derive(Debug)]
 struct Setter {
     attribute: AgentAttribute,
     /// Only this instance of a unique clone sets it.
     instance: Option<String>,
-    /// The values that the nodes had in the input, by their names.
+    /// The values that the nodes have had, by their names.
     known: FxHashMap<String, String>,
     /// The nodes whose value the caller has given.
     given: BTreeSet<String>,
-    /// A node without a known value gets the usual one. A running cluster gets no promotion score that its agents haven't set.
-    may_guess: bool,
+    /// The value for a node without a known one.
+    guess: Option<String>,
+    /// The nodes where the agent has run without setting a promotion score. They get no guess.
+    unoffered: BTreeSet<String>,
+    /// No instance was active in the input.
+    is_new: bool,
     /// A constraint reads it, so it may concern any resource.
     is_shared: bool,
     /// In a guest, the agent sets it for the host.
@@ -48,30 +61,32 @@ impl Agents {
         let (mut agents, mut scored, mut guessed) = (Self::default(), Vec::new(), BTreeSet::new());
         for (id, instances) in instances {
             let Some(&first) = instances.first() else { continue };
-            let is_new = instances.iter().all(|&leaf| run[leaf].active_on.is_empty());
-            let attributes = read_attributes(run, first, &read);
-            let cluster = &run.cluster;
-            let setter = |attribute: AgentAttribute| {
-                let is_shared = read.contains(attribute.name.as_str());
-                Setter { is_shared, ..Setter::new(cluster, first, attribute, premises) }
-            };
-            let is_guess = |setter: &Setter| is_new && setter.known.len() < cluster.node_order.len();
-            let mut setters: Vec<Setter> = attributes.into_iter().map(setter).collect();
-            let guesses = setters.iter().filter(|setter| is_guess(setter));
-            guessed.extend(guesses.map(|setter| (setter.attribute.name.clone(), setter.attribute.started.clone())));
-            if promotable_clone(cluster, first).is_some() {
-                let own = |&leaf: &ResourceId| cluster[leaf].unique.then(|| cluster[leaf].id.clone());
-                let owners: BTreeSet<Option<String>> = instances.iter().map(own).collect();
-                let score = |instance: Option<String>| {
-                    let attribute = AgentAttribute::promotion_score(instance.as_ref().unwrap_or(&id));
-                    Setter { instance, may_guess: is_new, ..setter(attribute) }
-                };
-                let scores: Vec<Setter> = owners.into_iter().map(score).collect();
-                scored.extend(scores.iter().any(is_guess).then(|| id.clone()));
-                setters.extend(scores);
+            let mut setters = Vec::new();
+            // The instances of an anonymous clone share their attributes.
+            for &leaf in instances.iter().take(if run[first].unique { instances.len() } else { 1 }) {
+                let (model, own) = (model_of(run, leaf, !read.is_empty()), run[leaf].unique.then(|| run[leaf].id.clone()));
+                let matters = |attribute: &&AgentAttribute| attribute.is_score() || leaf == first;
+                for attribute in model.attributes.iter().filter(matters) {
+                    let (instance, is_shared) = (own.clone().filter(|_| attribute.is_score()), read.contains(&*attribute.name));
+                    setters.push(Setter {
+                        instance,
+                        is_shared,
+                        ..Setter::new(&run.cluster, &instances, attribute.clone(), premises)
+                    });
+                }
+                agents.locking.extend(model.locks_data.then(|| (id.clone(), model)));
             }
+            let guesses = setters.iter().filter(|setter| {
+                setter.is_new
+                    && (setter.is_shared || setter.attribute.is_score())
+                    && setter.known.len() < run.cluster.node_order.len()
+            });
+            let (scores, others): (Vec<&AgentAttribute>, Vec<&AgentAttribute>) =
+                guesses.map(|setter| &setter.attribute).partition(|attribute| attribute.is_score());
+            guessed.extend(others.into_iter().map(|attribute| (attribute.name.clone(), attribute.started.clone())));
+            scored.extend((!scores.is_empty()).then(|| id.clone()));
             if !setters.is_empty() {
-                agents.0.insert(id, setters);
+                agents.setters.insert(id, setters);
             }
         }
         let unset = if has_live_state(run.cib) { Vec::new() } else { agents.unset(&run.cluster, read) };
@@ -83,9 +98,63 @@ impl Agents {
         (agents, assumptions.into_iter().flatten().collect())
     }
 
+    /// Takes the values of a cluster at rest for known. From then on, a clone that was running in the input gets no promotion score that
+    /// its agents haven't set.
+    pub fn come_to_rest(&mut self, cluster: &Cluster) {
+        for setter in self.setters.values_mut().flatten().filter(|setter| setter.attribute.is_score() && !setter.is_new) {
+            setter.known.extend(values_of(cluster, &setter.attribute.name));
+            setter.guess = None;
+        }
+    }
+
+    /// The exit status with which an agent refuses an action, if it does.
+    pub fn refusal(&self, cluster: &Cluster, action: &ExecutableAction, locks: &mut Locks) -> Option<i32> {
+        let (ActionWork::Agent(call), Some(leaf), Some(node)) = (&action.work, action.resource, action.node) else { return None };
+        let reply =
+            self.answer(cluster, (&cluster[leaf].xml_id, node), cluster.tasks.name(action.task), call.interval == 0, locks)?;
+        reply.reason().map(|_| reply.exit_status())
+    }
+
+    /// Follows the locks through operations that have succeeded.
+    pub fn follow_locks(&self, cluster: &Cluster, events: &[Event], locks: &mut Locks) {
+        for event in events {
+            let Event::Resource { name, operation, node, .. } = event else { continue };
+            cluster.node_named(node).and_then(|node| self.answer(cluster, (base_name(name), node), operation, false, locks));
+        }
+    }
+
+    /// None for an agent that locks nothing, and so always succeeds.
+    fn answer(
+        &self,
+        cluster: &Cluster,
+        (primitive, node): (&str, NodeId),
+        operation: &str,
+        is_probe: bool,
+        locks: &mut Locks,
+    ) -> Option<Reply> {
+        let model = self.locking.get(primitive)?;
+        let is_peer =
+            |other: ResourceId| cluster[other].xml_id == primitive && cluster[other].active_on.iter().any(|&own| own != node);
+        let lock = locks.0.entry((primitive.to_owned(), cluster[node].name.clone())).or_default();
+        // The plan knows what runs, so only the lock is followed here.
+        let mut instance = Instance { activity: Activity::Running, lock: *lock };
+        let reply = model.answer(operation, is_probe, &mut instance, leaves(cluster).any(is_peer));
+        *lock = instance.lock;
+        Some(reply)
+    }
+
+    /// The locks that the primaries of a cluster hold.
+    pub fn locks_in(&self, cluster: &Cluster) -> Locks {
+        let primaries = leaves(cluster).map(|leaf| &cluster[leaf]).filter(|instance| instance.role == Role::Promoted);
+        let primaries = primaries.filter(|primary| self.locking.contains_key(&primary.xml_id));
+        let places = primaries
+            .flat_map(|primary| primary.active_on.iter().map(|&node| (primary.xml_id.clone(), cluster[node].name.clone())));
+        Locks(places.map(|place| (place, DataLock::Held)).collect())
+    }
+
     /// Those of some attributes that no node has and no agent sets.
     fn unset(&self, cluster: &Cluster, mut names: BTreeSet<&str>) -> Vec<String> {
-        for setter in self.0.values().flatten() {
+        for setter in self.setters.values().flatten() {
             names.remove(setter.attribute.name.as_str());
         }
         let is_unset =
@@ -96,7 +165,7 @@ impl Agents {
     /// What the agents set in a transition. `cluster` is the model that it was planned with.
     pub fn updates(&self, cluster: &Cluster, events: &[Event]) -> Updates<'_> {
         let mut updates = BTreeMap::new();
-        if self.0.is_empty() {
+        if self.setters.is_empty() {
             return Updates(updates);
         }
         for (at, event) in events.iter().enumerate() {
@@ -129,7 +198,7 @@ impl Agents {
         operation: &str,
         node: NodeId,
     ) -> impl Iterator<Item = (&Setter, NodeId, Option<&str>)> {
-        let setters = self.0.get(base_name(instance)).into_iter().flatten();
+        let setters = self.setters.get(base_name(instance)).into_iter().flatten();
         setters.filter(move |setter| setter.instance.as_ref().is_none_or(|own| own == instance)).filter_map(move |setter| {
             let host = cluster.launcher_of(node).filter(|_| setter.is_for_host).and_then(|launcher| cluster[launcher].assigned);
             let node = host.unwrap_or(node);
@@ -139,34 +208,34 @@ impl Agents {
 }
 
 impl Setter {
-    fn new(cluster: &Cluster, leaf: ResourceId, attribute: AgentAttribute, premises: &Premises) -> Self {
-        let nodes = || cluster.node_order.iter().map(|&node| &cluster[node]);
-        let known = nodes().filter_map(|node| Some((node.name.clone(), node.attribute(&attribute.name)?.to_owned()))).collect();
-        let given = nodes().filter(|node| premises.gives(&node.name, &attribute.name)).map(|node| node.name.clone()).collect();
-        let is_for_host = cluster[leaf].meta("container-attribute-target") == Some("host");
-        Self { attribute, instance: None, known, given, may_guess: true, is_shared: false, is_for_host }
+    fn new(cluster: &Cluster, instances: &[ResourceId], attribute: AgentAttribute, premises: &Premises) -> Self {
+        let known: FxHashMap<String, String> = values_of(cluster, &attribute.name).collect();
+        let names = cluster.node_order.iter().map(|&node| &cluster[node].name);
+        let given = names.filter(|node| premises.gives(node, &attribute.name)).cloned().collect();
+        let is_starting = |leaf: ResourceId| cluster[leaf].pending.as_ref().is_some_and(|pending| pending.task == Task::Start);
+        let active = instances.iter().filter(|&&leaf| !is_starting(leaf)).flat_map(|&leaf| &cluster[leaf].active_on);
+        let active: BTreeSet<String> = active.map(|&node| cluster[node].name.clone()).collect();
+        let is_new = active.is_empty();
+        let is_for_host = instances.iter().any(|&leaf| cluster[leaf].meta("container-attribute-target") == Some("host"));
+        let guess = attribute.guess(is_new, known.values().map(String::as_str));
+        let unoffered = if attribute.is_score() { active } else { BTreeSet::new() };
+        Self { attribute, instance: None, known, given, guess, unoffered, is_new, is_shared: false, is_for_host }
     }
 
     /// The value after an operation, or that there is none. Nothing if the operation doesn't change it.
     fn value_after(&self, operation: &str, node: &str) -> Option<Option<&str>> {
-        let AgentAttribute { started, is_measured, promoted, stopped, .. } = &self.attribute;
         let known = self.known.get(node).map(String::as_str);
         if self.given.contains(node) {
             return known.map(Some);
         }
-        match operation {
-            "start" | "migrate_from" | "demote" => {
-                // What a node has had in another role says nothing about this one.
-                let is_of_other_role =
-                    |value: &str| Some(value) == *promoted || matches!(stopped, AfterStop::Becomes(off) if off == value);
-                let measured = known.filter(|value| *is_measured && !is_of_other_role(value));
-                measured.or(self.may_guess.then_some(started.as_str())).map(Some)
-            }
-            "promote" => promoted.map(Some),
-            "stop" | "migrate_to" => stopped.value(),
-            _ => None,
-        }
+        self.attribute.value(Activity::after(operation)?, known, self.guess.as_deref().filter(|_| !self.unoffered.contains(node)))
     }
+}
+
+/// The values of an attribute, each with its node.
+fn values_of(cluster: &Cluster, name: &str) -> impl Iterator<Item = (String, String)> {
+    let nodes = cluster.node_order.iter().map(|&node| &cluster[node]);
+    nodes.filter_map(move |node| Some((node.name.clone(), node.attribute(name)?.to_owned())))
 }
 
 impl Updates<'_> {
@@ -198,16 +267,13 @@ impl Updates<'_> {
     }
 }
 
-/// The attributes that a primitive's agent sets, as far as anybody reads them.
-fn read_attributes(run: &mut SchedulerState<'_>, leaf: ResourceId, read: &BTreeSet<&str>) -> Vec<AgentAttribute> {
-    if read.is_empty() || run[leaf].meta("class") != Some("ocf") {
-        return Vec::new();
-    }
-    let values = parameters(run, leaf, None);
-    let (agent, is_promotable) = (run[leaf].meta("type").unwrap_or_default(), run.cluster.is_promotable(leaf));
-    let mut attributes = AgentAttribute::of_agent(agent, &run[leaf].xml_id, is_promotable, &values);
-    attributes.retain(|attribute| read.contains(attribute.name.as_str()));
-    attributes
+/// Parameters are costly to read, and matter only for attributes that a rule reads.
+fn model_of(run: &mut SchedulerState<'_>, leaf: ResourceId, needs_parameters: bool) -> AgentModel {
+    let is_ocf = run[leaf].meta("class") == Some("ocf");
+    let values = (needs_parameters && is_ocf).then(|| parameters(run, leaf, None));
+    let instance = if run[leaf].unique { &run[leaf].id } else { &run[leaf].xml_id };
+    let agent = run[leaf].meta("type").filter(|_| is_ocf).unwrap_or_default();
+    AgentModel::of(agent, instance, run.cluster.is_promotable(leaf), values.as_deref().unwrap_or(&NameValues::default()))
 }
 
 /// The node attributes that rules and colocations read.

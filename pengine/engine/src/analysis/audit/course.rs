@@ -97,11 +97,12 @@ impl Start {
         if is_new {
             premises.apply(&mut cib, settings)?;
         }
-        let (environment, _) = Environment::of(&cib, settings, &known_facts(&cib, events));
+        let (mut environment, _) = Environment::of(&cib, settings, &known_facts(&cib, events));
         if events.injections != Injections::default() {
             if is_new {
                 let configuration = Configuration::read(&cib, settings);
-                let Ok(_) = run_until_stable(&mut cib, settings, &configuration, &environment, &[]);
+                let Ok((stable, _)) = run_until_stable(&mut cib, settings, &configuration, &environment, &[]);
+                environment.locks = stable.locks;
             }
             let cluster = Snapshot::read(&cib, settings).run.cluster;
             inject(&mut cib, &cluster, &events.injections, settings.now)?;

@@ -1,6 +1,7 @@
 //! What the scheduler doesn't decide: whether fencing succeeds, whether the nodes have quorum, and what agents set.
 
-use super::agents::Agents;
+use super::agents::{Agents, Locks};
+use super::pending::has_pending;
 use super::premises::{Assumption, Premises, has_live_state};
 use crate::analysis::careful::is_of_pengined;
 use crate::analysis::fencing::{FenceSetup, callers};
@@ -19,6 +20,9 @@ pub(super) struct Environment {
     pub agents: Agents,
     /// The controller is ours, not that of Pacemaker. A configuration without live state counts as ours.
     pub is_own: bool,
+    /// Operations are under way.
+    pub has_pending: bool,
+    pub locks: Locks,
 }
 
 impl Environment {
@@ -49,7 +53,14 @@ impl Environment {
             assumptions.push(if needs_device { Assumption::QuorumDevice } else { Assumption::Quorum { needed: quorum, nodes } });
         }
         let is_own = is_of_pengined(cib) || !has_live_state(cib);
-        (Self { fencing, quorum, agents, is_own }, assumptions)
+        let (has_pending, locks) = (has_pending(cib), agents.locks_in(cluster));
+        (Self { fencing, quorum, agents, is_own, has_pending, locks }, assumptions)
+    }
+
+    /// Goes on from a cluster that has become stable.
+    pub fn come_to_rest(&mut self, cluster: &Cluster, locks: Locks) {
+        self.agents.come_to_rest(cluster);
+        (self.has_pending, self.locks) = (false, locks);
     }
 
     /// Takes the quorum away if too few members are left.

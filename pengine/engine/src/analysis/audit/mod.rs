@@ -10,6 +10,7 @@ mod failed_stops;
 mod faults;
 mod monitors;
 mod outcome;
+mod pending;
 mod premises;
 mod scenario;
 mod scope;
@@ -94,12 +95,13 @@ impl Audit {
 
     fn of(mut cib: Cib, settings: Settings, premises: &Premises, tickets: Vec<String>) -> Self {
         treat_heartbeat_scripts_as_lsb(&mut cib);
-        let (environment, mut assumptions) = Environment::of(&cib, &settings, premises);
+        let (mut environment, mut assumptions) = Environment::of(&cib, &settings, premises);
         assumptions.extend((!tickets.is_empty()).then_some(Assumption::Tickets(tickets)));
         let mut configuration = Configuration::read(&cib, &settings);
         let Ok((stable, services)) = run_until_stable(&mut cib, &settings, &configuration, &environment, &[]);
         forget_restart_digests(&mut cib);
         let mut run = Snapshot::read(&cib, &settings).run;
+        environment.come_to_rest(&run.cluster, stable.locks.clone());
         configuration.remember_histories(&mut run);
         let baseline = if has_rules(&cib) { None } else { configuration.remember_plan(&cib, &settings) };
         let faults = Faults::of(&mut run);

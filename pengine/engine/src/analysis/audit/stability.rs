@@ -4,10 +4,12 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 
+use super::agents::Locks;
 use super::environment::Environment;
+use super::pending;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
-use crate::analysis::careful::{Plan, Policy, decide};
+use crate::analysis::careful::{Policy, decide};
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute_in_waves};
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
@@ -56,13 +58,14 @@ pub(super) struct StableState {
     pub connected: BTreeSet<String>,
     /// Nodes that wait for a fencing that nobody can carry out.
     pub unfenced: BTreeSet<String>,
+    pub locks: Locks,
 }
 
 impl StableState {
     /// The state before any transition.
     pub fn new(end: End) -> Self {
-        let (stopped, started, demoted, connected, unfenced) = Default::default();
-        Self { end, rounds: 0, stopped, started, demoted, connected, unfenced }
+        let (stopped, started, demoted, connected, unfenced, locks) = Default::default();
+        Self { end, rounds: 0, stopped, started, demoted, connected, unfenced, locks }
     }
 
     /// Whether the cluster has done what repairs a failed service on its node.
@@ -136,14 +139,13 @@ impl Round {
 
     fn of(planned: Schedule<'_>, services: Services, is_own: bool) -> Self {
         let mut transition = PlannedTransition::of(&planned.run, &planned.selection);
-        let has = |is_meant: fn(&ExecutableAction) -> bool| transition.actions().iter().any(is_meant);
-        let fences = is_own && has(|action| action.fence_target().is_some());
-        // The whole graph is costly, and most plans need no precautions.
-        let graph = (fences || has(demotes)).then(|| planned.all_steps());
-        if let Some(graph) = graph.as_ref().filter(|_| fences) {
-            transition.add_orderings(&planned.selection, &graph.fencing_before_stops());
-        }
-        let left_out = graph.as_ref().map(Plan::premature_monitors).unwrap_or_default();
+        let left_out = match planned.filtered_plan(is_own) {
+            Some((plan, orderings)) => {
+                transition.add_orderings(&planned.selection, &orderings);
+                transition.actions().iter().map(ExecutableAction::number).filter(|number| !plan.contains(number)).collect()
+            }
+            None => BTreeSet::new(),
+        };
         let mut unfencing = Vec::new();
         for action in transition.actions().iter().filter(|action| action.task == Task::Fence && action.fence_target().is_none()) {
             let meta = &planned.run[action.action].meta;
@@ -156,10 +158,6 @@ impl Round {
         let actions = transition.actions().iter().filter_map(|action| progress_key(&cluster, action)).collect();
         Self { cluster, services, transition, actions, left_out, unfencing }
     }
-}
-
-fn demotes(action: &ExecutableAction) -> bool {
-    action.task == Task::Demote && matches!(action.work, ActionWork::Agent(_))
 }
 
 /// Carries out transitions on a CIB until it is stable, while some operations fail. Also returns where its services are then.
@@ -182,10 +180,18 @@ pub(super) fn run_observed<S: Scope>(
     failures: &[String],
     observer: &mut impl Observer,
 ) -> Result<(StableState, Services), S::Exceeded> {
-    let mut stable = StableState::new(End::Unsettled);
+    let mut stable = StableState { locks: environment.locks.clone(), ..StableState::new(End::Unsettled) };
     let mut done: Vec<(Services, Vec<String>)> = Vec::new();
     let latest = scope.configuration().latest_result().max(latest_result(cib));
     let real_now = settings.now.max(latest.map_or(i64::MIN, |latest| latest.saturating_add(1)));
+    if environment.has_pending {
+        let cluster = scope.read(cib, settings).run.cluster;
+        observer.state(&cluster);
+        let events = pending::finish(cib, &cluster, real_now);
+        environment.agents.follow_locks(&cluster, &events, &mut stable.locks);
+        environment.agents.updates(&cluster, &events).write(cib, &cluster);
+        observer.events(&cluster, &events);
+    }
     let mut interruptions = 0;
     while done.len() <= MAX_ROUNDS + interruptions.min(MAX_INTERRUPTIONS) {
         stable.rounds = done.len();
@@ -213,7 +219,8 @@ pub(super) fn run_observed<S: Scope>(
                 || observer.holds_back(&cluster, action)
         };
         let interrupts = |action: &ExecutableAction| environment.agents.interrupt(&cluster, action);
-        match execute_in_waves(cib, &cluster, transition, options, is_left_out, interrupts) {
+        let refusal = |action: &ExecutableAction| environment.agents.refusal(&cluster, action, &mut stable.locks);
+        match execute_in_waves(cib, &cluster, transition, options, is_left_out, interrupts, refusal) {
             // All that is planned may wait for a fencing, or for a resource that the cluster leaves alone. Then nothing more happens.
             Ok(events) if !events.iter().any(may_change_plan) => {
                 stable.end = End::Settled;

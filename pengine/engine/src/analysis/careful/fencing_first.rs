@@ -7,7 +7,7 @@ use super::{Plan, PlanStep, Precedence, StepWork, Verb};
 
 impl Plan {
     /// These orderings. A node that shuts down doesn't wait.
-    pub(crate) fn fencing_before_stops(&self) -> Vec<Precedence> {
+    pub(super) fn fencing_before_stops(&self) -> Vec<Precedence> {
         let is_fencing = |step: &PlanStep| step.fencing().is_some_and(|order| !order.unfences());
         let fencing: Vec<u32> = self.steps.iter().filter(|step| is_fencing(step)).map(|step| step.id).collect();
         if fencing.is_empty() {

@@ -4,7 +4,6 @@
 //! again with these. The others leave steps out of a [`Plan`], or order them.
 
 mod blocked_instances;
-mod connections;
 mod failed_promotions;
 mod fencing_first;
 pub(crate) mod held_primaries;
@@ -17,8 +16,6 @@ mod second_primaries;
 mod step;
 mod surplus_primaries;
 
-pub use connections::Connections;
-pub(crate) use connections::names_in;
 pub use failed_promotions::{failed_promotions, lasting_failure};
 pub use idle_remotes::Idleness;
 pub use plan::{Inputs, Plan, Precedence};

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::{PlanStep, StepWork, Verb, probes_first};
 use crate::cib::Cib;
-use crate::model::Places;
+use crate::model::{Action, ActionKey, Places, Task};
 use crate::schedule::Schedule;
 use crate::transition::Transition;
 
@@ -47,9 +47,26 @@ impl Schedule<'_> {
     #[doc(hidden)]
     #[must_use]
     pub fn to_plan(&self) -> Plan {
-        let plan = self.all_steps();
-        let (premature, futile) = (plan.premature_monitors(), self.futile_stops());
-        plan.without(|step| premature.contains(&step.id) || futile.contains(&step.id))
+        let futile = self.futile_stops();
+        self.all_steps().without_premature_monitors().without(|step| futile.contains(&step.id))
+    }
+
+    /// The numbers of the steps of [`Self::to_plan`], and its [orderings](Plan::orderings) as pairs of numbers. None if the transition
+    /// needs neither, which is much cheaper to find out. Pacemaker's controller has no such orderings, and carries out futile stops.
+    pub(crate) fn filtered_plan(&self, is_own: bool) -> Option<(BTreeSet<u32>, Vec<(u32, u32)>)> {
+        let has = |is_meant: &dyn Fn(&Action) -> bool| {
+            self.selection.chosen.iter().map(|&id| &self.run[id]).any(|action| !action.pseudo && is_meant(action))
+        };
+        let has_task = |task: Task| has(&|action| action.task == task);
+        let waits_for_probes =
+            || has(&|action| action.key == ActionKey::once(Task::Monitor)) && (has_task(Task::Stop) || has_task(Task::Promote));
+        let is_needed = has_task(Task::Demote)
+            || (is_own
+                && (has_task(Task::Fence) || waits_for_probes() || (has_task(Task::Stop) && !self.futile_stops().is_empty())));
+        let plan = is_needed.then(|| if is_own { self.to_plan() } else { self.all_steps().without_premature_monitors() })?;
+        let orderings = if is_own { plan.orderings(self.run.cib) } else { Vec::new() };
+        let orderings = orderings.into_iter().filter_map(|(first, then)| Some((first, plan.steps.get(then)?.id))).collect();
+        Some((plan.steps.iter().map(|step| step.id).collect(), orderings))
     }
 
     /// The whole transition as a plan.

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Connections, Plan, PlanStep, Precedence, Verb};
+use super::{Plan, PlanStep, Precedence, Verb};
 use crate::cib::Cib;
+use crate::cib::{TieGraph, TieKind};
 
 /// All orderings that concern probes.
 pub(super) fn orderings(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
@@ -43,7 +44,8 @@ fn probes_before_demotions(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
     if demotions.is_empty() {
         return Vec::new();
     }
-    let connected = Connections::of(cib).reach(demotions.iter().map(|(_, demotion)| demotion.primitive()));
+    let connected =
+        TieGraph::of(cib.root(), TieKind::affects_plans).reach(demotions.iter().map(|(_, demotion)| demotion.primitive()));
     let later = plan.with_dependents(is_demotion);
     let mut probes: BTreeMap<Option<&str>, Vec<u32>> = BTreeMap::new();
     for probe in plan.steps.iter().filter(|step| step.is_probe() && !later.contains(&step.id)) {

@@ -19,13 +19,14 @@ impl Plan {
         if demoted.is_empty() { demoted } else { &(&demoted & &places(Verb::Start)) - &places(Verb::Promote) }
     }
 
-    /// The numbers of the monitors that expect one of these to be promoted.
-    pub(crate) fn premature_monitors(&self) -> BTreeSet<u32> {
+    /// The plan without the monitors that expect one of these to be promoted.
+    pub(super) fn without_premature_monitors(self) -> Self {
         let restarted = self.restarted_primaries();
         let is_premature = |step: &&PlanStep| {
             step.place().is_some_and(|place| restarted.contains(&place))
                 && step.call().is_some_and(|call| call.interval_ms > 0 && call.expected == RUNNING_PROMOTED)
         };
-        self.steps.iter().filter(is_premature).map(|step| step.id).collect()
+        let premature: BTreeSet<u32> = self.steps.iter().filter(is_premature).map(|step| step.id).collect();
+        self.without(|step| premature.contains(&step.id))
     }
 }

@@ -36,7 +36,7 @@ pub(super) fn check_names(collector: &mut FindingCollector<'_>) {
     let constraints = collector.named("constraints").flat_map(|section| section.descendants());
     let found = constraints.flat_map(|element| {
         let is_member = element.has_tag_name("resource_ref");
-        let names: &[&str] = if is_member { &["id"] } else { &["rsc", "with-rsc", "first", "then"] };
+        let names: &[&str] = if is_member { &["id"] } else { &crate::cib::RESOURCE_REFERENCES };
         names.iter().filter_map(move |&name| Some((element, name, element.attribute(name)?)))
     });
     let found: Vec<_> = found.collect();

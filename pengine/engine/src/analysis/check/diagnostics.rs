@@ -61,7 +61,7 @@ fn note_unknown_resource<'d>(collector: &mut FindingCollector<'d>, cluster: &Clu
 
 /// The element and attribute of a constraint that name a resource.
 fn reference_to<'d>(constraint: Node<'d, 'd>, name: &str) -> (Node<'d, 'd>, &'static str) {
-    const ENDS: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
+    const ENDS: [&str; 4] = crate::cib::RESOURCE_REFERENCES;
     if let Some(end) = ENDS.into_iter().find(|end| constraint.attribute(*end) == Some(name)) {
         return (constraint, end);
     }

@@ -24,7 +24,7 @@ fn fixture(name: &str, durations: &[(&str, &str, u32)]) -> String {
     for (resource, operation, time) in durations {
         let _ = write!(
             histories,
-            r#"<lrm_resource id="{resource}"><lrm_rsc_op id="{resource}_{operation}" operation="{operation}" rc-code="0" exec-time="{time}"/></lrm_resource>"#
+            r#"<lrm_resource id="{resource}"><lrm_rsc_op id="{resource}_{operation}" operation="{operation}" transition-key="1:1:0:id" op-status="0" rc-code="0" exec-time="{time}"/></lrm_resource>"#
         );
     }
     let state = format!(
@@ -61,7 +61,7 @@ fn the_same_node_tells_more_than_others() {
     let text = text.replace(r#"operation_key="ip_start_0""#, r#"operation_key="ip_start_0" exec-time="500""#);
     assert_eq!(estimate(&text), ["ip Stopped 550"]);
     // That stop failed.
-    let text = text.replace(r#"operation="stop" rc-code="0""#, r#"operation="stop" rc-code="1""#);
+    let text = text.replace(r#"rc-code="0" exec-time="50""#, r#"rc-code="1" exec-time="50""#);
     assert_eq!(estimate(&text), ["ip Stopped 500+"]);
 }
 

@@ -5,7 +5,7 @@ use crate::cib::FEATURE_SET;
 use crate::model::Role;
 use crate::read::history::entry::{STILL_PROMOTED, is_still_promoted};
 
-use super::{Entry, HistoryId, LAST_ENTRY, StatusSection, last_failure_entry};
+use super::{Entry, HistoryId, LAST_ENTRY, OUTDATED, StatusSection, last_failure_entry};
 
 /// How our controller signs what it records.
 pub(crate) const OWN_ORIGIN: &str = "pengined";
@@ -149,6 +149,15 @@ impl Outcome<'_> {
         ];
         section.write_entry(history, &id, values.into_iter().filter_map(|(name, value)| Some((name, value?))));
         section.status_changed();
+    }
+
+    /// Writes a simulated result. The scheduler ignores the parameters of a demotion, so it would forget a requested restart. Our
+    /// controller records such a demotion as a start (EXEC-24).
+    pub(crate) fn record_keeping_restart(&self, section: &mut StatusSection<'_>, history: HistoryId) {
+        if self.operation == "demote" && !self.failed && section.has_outdated_parameters(history) {
+            return Self { operation: "start", digest: Some(OUTDATED), ..self.clone() }.record(section, history);
+        }
+        self.record(section, history);
     }
 
     /// Writes the result into a resource history.

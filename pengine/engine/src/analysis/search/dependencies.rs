@@ -2,9 +2,8 @@
 
 use super::ties::{Ties, ids_in};
 use super::{Act, Aim, Course, Step};
-use crate::analysis::careful::names_in;
 use crate::analysis::explain::{Measure, ValueList};
-use crate::cib::{ElementRef, HealthWords, Score};
+use crate::cib::{ElementRef, HealthWords, Score, Tie, TieKind};
 use crate::model::Role;
 
 /// Whether a change weakens what a group, a mandatory order or a mandatory colocation demands.
@@ -34,10 +33,7 @@ fn is_infinite(score: &str) -> bool {
 }
 
 fn is_mandatory(constraint: ElementRef<'_>) -> bool {
-    match constraint.name() {
-        "rsc_order" => constraint.attr("kind").map_or(constraint.attr("score") != Some("0"), |kind| kind == "Mandatory"),
-        name => name == "rsc_colocation" && constraint.attr("score").is_some_and(is_infinite),
-    }
+    TieKind::of(constraint).is_need()
 }
 
 /// The primitives and collectives that a name in a constraint stands for.
@@ -51,10 +47,9 @@ fn waiting_for<'c>(ties: &Ties<'c>, primitive: &str) -> Vec<&'c str> {
     let mut all: Vec<&str> = group.into_iter().flat_map(ids_in).skip_while(|&id| id != primitive).skip(1).collect();
     let is_upward = |order: ElementRef<'_>| order.attr("first-action").is_none_or(|action| matches!(action, "start" | "promote"));
     for &order in ties.constraints.iter().filter(|&&at| at.name() == "rsc_order" && is_mandatory(at) && is_upward(at)) {
-        let names =
-            order.attr("first").zip(order.attr("then")).map_or_else(|| names_in(order), |(first, then)| vec![first, then]);
-        let later = names.into_iter().skip_while(|&name| within(ties, Some(name)).all(|id| id != primitive)).skip(1);
-        all.extend(later.flat_map(|name| within(ties, Some(name))));
+        let has_primitive = |stage: &Vec<&str>| stage.iter().any(|&name| within(ties, Some(name)).any(|id| id == primitive));
+        let later = Tie::of(order).stages.into_iter().skip_while(|stage| !has_primitive(stage)).skip(1);
+        all.extend(later.flatten().flat_map(|name| within(ties, Some(name))));
     }
     all
 }

@@ -7,9 +7,9 @@ use super::dependencies::{ends_without_primary, stops_under_another};
 use super::ties::{Ties, below, ids_in, is_device};
 use super::{Act, Aim, Course, Step};
 use crate::agent::{Need, has_need};
-use crate::analysis::careful::names_in;
 use crate::analysis::explain::{Change, DRBD_CONSTRAINT, Measure, ValueList};
 use crate::analysis::record::Entry;
+use crate::cib::names_in;
 use crate::cib::{ElementRef, KnownOption, is_instance, is_true, parse_integer};
 use crate::model::Role;
 
@@ -66,8 +66,9 @@ fn of_step(ties: &Ties<'_>, step: &Measure) -> Option<Danger> {
         Measure::SetValue { owner, list: ValueList::Own, name, value } => {
             let has_it = |constraint: &&ElementRef<'_>| constraint.descendants().any(|part| part.id() == Some(owner));
             let constraint = *ties.constraints.iter().find(has_it)?;
-            let is_correction =
-                constraint.attr(name).is_some_and(|old| names_in(constraint).contains(&old) && ties.resource(old).is_none());
+            let is_correction = constraint
+                .attr(name)
+                .is_some_and(|old| names_in(constraint).any(|name| name == old) && ties.resource(old).is_none());
             of_constraint(ties, constraint)
                 .filter(|_| !is_correction && !tightens(constraint, name, value.as_deref().unwrap_or_default()))
         }
@@ -131,7 +132,7 @@ fn has_failed_stop(ties: &Ties<'_>, resource: Option<ElementRef<'_>>) -> bool {
 
 /// The danger of removing or loosening a constraint.
 fn of_constraint(ties: &Ties<'_>, constraint: ElementRef<'_>) -> Option<Danger> {
-    let named: Vec<ElementRef<'_>> = names_in(constraint).into_iter().filter_map(|name| ties.resource(name)).collect();
+    let named: Vec<ElementRef<'_>> = names_in(constraint).filter_map(|name| ties.resource(name)).collect();
     let within: BTreeSet<&str> = named.iter().flat_map(|resource| ids_in(*resource)).collect();
     let has_both = |one: &String, other: &String| within.contains(one.as_str()) && within.contains(other.as_str());
     let is_asked = ties.aims.iter().any(|aim| match (aim, constraint.name()) {
@@ -151,10 +152,10 @@ fn ties_to_storage(ties: &Ties<'_>, constraint: ElementRef<'_>) -> bool {
     let is_storage = |name: &str| ties.resource(name).is_some_and(|resource| has_storage(ties, resource));
     let is_needed = |constraint: ElementRef<'_>, end| match constraint.attr(end) {
         Some(name) => is_storage(name),
-        None => names_in(constraint).into_iter().any(is_storage),
+        None => names_in(constraint).any(is_storage),
     };
     let tops = |constraint: ElementRef<'_>| -> BTreeSet<_> {
-        let resources = names_in(constraint).into_iter().filter_map(|name| ties.resource(name));
+        let resources = names_in(constraint).filter_map(|name| ties.resource(name));
         resources
             .filter_map(|resource| resource.ancestry().take_while(|at| at.name() != "resources").last())
             .map(ElementRef::element_id)

@@ -6,8 +6,8 @@ use super::candidate::{Candidate, Kind, operations, pairs, pairs_in, set_meta, s
 use super::ties::{Ties, below, failures, ids_in, is_device};
 use super::{Act, Aim};
 use crate::agent::{Need, SecretNames, has_need};
-use crate::analysis::careful::names_in;
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
+use crate::cib::names_in;
 use crate::cib::{
     Accepts, CLONE_ATTRIBUTES, ELEMENT_ATTRIBUTES, ElementRef, KnownOption, META_ATTRIBUTES, RARE_ATTRIBUTES, SCHEDULER_OPTIONS,
     parse_bool, parse_integer,
@@ -171,7 +171,7 @@ fn attribute_changes(element: ElementRef<'_>, applies: impl Fn(&KnownOption, &st
 
 fn of_constraint(ties: &Ties<'_>, constraint: ElementRef<'_>) -> Vec<Candidate> {
     let Some(id) = constraint.id() else { return Vec::new() };
-    let has_roles = names_in(constraint).iter().any(|name| ties.is_promotable(name));
+    let has_roles = names_in(constraint).any(|name| ties.is_promotable(name));
     let is_down = |action: &str| matches!(action, "stop" | "demote");
     let wants_distance = ties.aims.iter().any(|aim| matches!(aim, Aim::Together { is_wanted: false, .. }));
     let mut measures = Vec::new();

@@ -3,10 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Act, Aim, Course, Miss};
-use crate::analysis::careful::{Connections, names_in};
 use crate::analysis::record::Entry;
 use crate::cib::edit::is_resource;
-use crate::cib::{Cib, ElementRef};
+use crate::cib::{Cib, ElementRef, TieGraph, TieKind, makes_node, names_in, resources_share_capacity};
 use crate::model::{Cluster, SchedulerState, Settings};
 use crate::read::history::matching::base_name;
 
@@ -48,15 +47,13 @@ impl<'c> Ties<'c> {
         if fences || cluster.nodes.iter().any(|(_, node)| node.standby_on_fail) || named.is_empty() {
             named.extend(all.iter().filter(|at| is_device(**at) || at.id().is_some_and(|id| failed.contains(id))));
         }
-        let connections = Connections::of(cib);
-        let mut tied = connections.reach(named.iter().filter_map(|at| at.id()));
+        let mut tied = TieGraph::of(cib.root(), TieKind::affects_plans).reach(named.iter().filter_map(|at| at.id()));
         let templates: Vec<&str> = tied.iter().filter_map(|id| by_id.get(id)?.attr("template")).collect();
         tied.extend(templates);
-        let is_on =
-            |constraint: ElementRef<'_>, names: &BTreeSet<&str>| names_in(constraint).iter().any(|name| names.contains(name));
+        let is_on = |constraint: ElementRef<'_>, names: &BTreeSet<&str>| names_in(constraint).any(|name| names.contains(name));
         // A pattern, a tag or a misspelt name may mean any resource.
         let is_open = |constraint: ElementRef<'_>| {
-            constraint.attr("rsc-pattern").is_some() || names_in(constraint).iter().any(|name| !by_id.contains_key(name))
+            constraint.attr("rsc-pattern").is_some() || names_in(constraint).any(|name| !by_id.contains_key(name))
         };
         let may_fence = |constraint: ElementRef<'_>| fences && constraint.attr("loss-policy") == Some("fence");
         let constraints = cib.section("constraints").into_iter().flat_map(ElementRef::children);
@@ -74,7 +71,7 @@ impl<'c> Ties<'c> {
             id if tied.contains(id) => 2,
             _ => 3,
         };
-        let is_whole = connections.are_universal();
+        let is_whole = resources_share_capacity(cib);
         let mut resources: Vec<ElementRef<'c>> = all.into_iter().filter(|at| is_whole || distance(at) < 3).collect();
         resources.sort_by_key(distance);
         let near = resources.iter().copied().filter(|at| distance(at) < 2 && at.name() != "template").collect();
@@ -131,7 +128,7 @@ impl<'c> Ties<'c> {
         let dropped: BTreeSet<&str> = tops.filter(|top| !is_needed(top)).flat_map(ids_in).collect();
         Some(cib.without(|at| match at.name() {
             "lrm_resource" => at.id().is_some_and(|name| dropped.contains(base_name(name))),
-            name if name.starts_with("rsc_") => names_in(at).iter().any(|name| dropped.contains(name)),
+            name if name.starts_with("rsc_") => names_in(at).any(|name| dropped.contains(name)),
             name => is_resource(name) && at.id().is_some_and(|id| dropped.contains(id)),
         }))
     }
@@ -160,11 +157,6 @@ pub(super) fn ids_in(resource: ElementRef<'_>) -> impl Iterator<Item = &str> {
 
 pub(super) fn is_device(resource: ElementRef<'_>) -> bool {
     resource.attr("class") == Some("stonith")
-}
-
-/// Whether an element makes a remote node, a guest node, or the nodes of a bundle.
-fn makes_node(element: ElementRef<'_>) -> bool {
-    element.name() == "bundle" || element.attr("type") == Some("remote") || element.attr("name") == Some("remote-node")
 }
 
 /// The primitives that have a failure or a fail count, each with the node.

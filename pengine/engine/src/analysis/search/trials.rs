@@ -115,7 +115,10 @@ impl Trials<'_> {
             hits.retain(|hit| !hit.is_sweeping());
         }
         let count = hits.iter().filter(|hit| hit.is_harmless()).count();
-        hits.truncate(if count > 0 { count.min(OFFERED) } else { WARNED });
+        // A diagnosis may offer a dangerous change under a condition, for those who can't wait for a lost node.
+        if self.breadth != Breadth::Blamed {
+            hits.truncate(if count > 0 { count.min(OFFERED) } else { WARNED });
+        }
         (hits.drain(..).map(|hit| hit.solution).collect(), effort)
     }
 

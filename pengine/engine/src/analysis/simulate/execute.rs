@@ -8,7 +8,6 @@ use super::inject::{ORIGIN, count_failure, is_fatal};
 use super::specification::exit_status;
 use super::worklist::Worklist;
 use super::{Complaint, Event, SimulateError};
-use crate::analysis::careful::Precedence;
 use crate::analysis::record::{Failure, Outcome, StatusSection, TransitionKey, remembers_failures};
 use crate::cib::Cib;
 use crate::model::{ActionId, Cluster, NodeId, SchedulerState, Task};
@@ -54,11 +53,14 @@ impl PlannedTransition {
         Self { actions: ExecutableAction::all(run, selection), worklist: Worklist::new(selection) }
     }
 
-    /// Adds orderings to those of its selection.
-    pub fn add_orderings(&mut self, selection: &Selection, orderings: &[Precedence]) {
-        let ids: FxHashMap<u32, ActionId> = self.actions.iter().map(|action| (action.number(), action.action)).collect();
+    /// Adds orderings to those of its selection. Each has the numbers of the first and of the later action.
+    pub fn add_orderings(&mut self, selection: &Selection, orderings: &[(u32, u32)]) {
+        let numbered = self.actions.iter().enumerate().map(|(index, action)| (action.number(), (index, action.action)));
+        let actions: FxHashMap<u32, (usize, ActionId)> = numbered.collect();
         let mut inputs: FxHashMap<usize, Vec<ActionId>> = FxHashMap::default();
-        orderings.iter().for_each(|(first, at)| inputs.entry(*at).or_default().extend(ids.get(first)));
+        for (&(_, first), &(then, _)) in orderings.iter().filter_map(|(first, then)| actions.get(first).zip(actions.get(then))) {
+            inputs.entry(then).or_default().push(first);
+        }
         self.worklist = Worklist::with_inputs(selection, &inputs);
     }
 
@@ -89,7 +91,7 @@ pub fn execute(
             continue;
         }
         executed += 1;
-        let result = executor.carry_out(action)?;
+        let result = executor.carry_out(action, None)?;
         if result != ActionResult::Done {
             abort_priority = INFINITE_PRIORITY;
         }
@@ -109,7 +111,8 @@ pub fn execute(
 /// ends the transition only after them. So does the fencing of a member, because the members change, and an action that
 /// `interrupts`. `crm_simulate` runs one action after the other instead.
 ///
-/// An action that `is_left_out` never ends. What waits for it doesn't run; all else does.
+/// An action that `is_left_out` never ends. What waits for it doesn't run; all else does. `refusal` gives the exit status of an
+/// agent that fails by itself.
 ///
 /// # Errors
 ///
@@ -121,6 +124,7 @@ pub fn execute_in_waves(
     options: ExecutionOptions<'_>,
     is_left_out: impl Fn(&ExecutableAction) -> bool,
     interrupts: impl Fn(&ExecutableAction) -> bool,
+    mut refusal: impl FnMut(&ExecutableAction) -> Option<i32>,
 ) -> Result<Vec<Event>, SimulateError> {
     let PlannedTransition { actions, mut worklist } = transition;
     let section = StatusSection::new(cib, options.invents_nodes);
@@ -131,7 +135,7 @@ pub fn execute_in_waves(
             // The controller does these itself, and they take no time.
             let is_instant = matches!(action.work, ActionWork::Cluster) || matches!(action.task, Task::Cancel | Task::Delete);
             if matches!(action.work, ActionWork::Nothing) || is_instant && !is_aborted {
-                executor.carry_out(action)?;
+                executor.carry_out(action, None)?;
                 worklist.confirm(action.action, |_| true);
             } else if (!is_aborted || action.task == Task::Notify && action.priority >= INFINITE_PRIORITY) && !is_left_out(action)
             {
@@ -145,7 +149,7 @@ pub fn execute_in_waves(
         // Nothing is recorded for a node after its fencing.
         wave.sort_by_key(|action| action.fence_target().is_some());
         for action in wave.drain(..) {
-            let is_done = executor.carry_out(action)? == ActionResult::Done;
+            let is_done = executor.carry_out(action, refusal(action))? == ActionResult::Done;
             if is_done {
                 worklist.confirm(action.action, |_| true);
             }
@@ -172,7 +176,7 @@ struct Executor<'a> {
 }
 
 impl Executor<'_> {
-    fn carry_out(&mut self, action: &ExecutableAction) -> Result<ActionResult, SimulateError> {
+    fn carry_out(&mut self, action: &ExecutableAction, refusal: Option<i32>) -> Result<ActionResult, SimulateError> {
         let names = Names::of(self.cluster, action);
         match &action.work {
             ActionWork::Nothing => {
@@ -186,7 +190,7 @@ impl Executor<'_> {
                 self.events.push(Event::Cluster { operation: names.operation.into(), resource, node: names.node.into() });
             }
             ActionWork::Fence(word) => self.fence(action, &names, word)?,
-            ActionWork::Agent(call) => return self.call_agent(action, call, &names),
+            ActionWork::Agent(call) => return self.call_agent(action, call, &names, refusal),
         }
         Ok(ActionResult::Done)
     }
@@ -226,6 +230,7 @@ impl Executor<'_> {
         action: &ExecutableAction,
         call: &AgentCall,
         names: &Names<'_>,
+        refusal: Option<i32>,
     ) -> Result<ActionResult, SimulateError> {
         let Names { name, operation, node, .. } = *names;
         let [shown, done, place] = [name, operation, node].map(SmolStr::new);
@@ -247,7 +252,7 @@ impl Executor<'_> {
         self.events.push(shown);
         let real_now = self.options.real_now;
         let expected = call.expected.as_deref().and_then(exit_status).unwrap_or(0);
-        let failure = self.requested_failure(names, call.interval);
+        let failure = self.requested_failure(names, call.interval).or(refusal.map(|status| (names.id, status)));
         if let Some((name, status)) = failure {
             self.events.push(Event::Pretended { action: action.number(), status });
             let (interval, fatal) = (call.interval, is_fatal(self.cluster, operation));
@@ -259,7 +264,12 @@ impl Executor<'_> {
             }
         }
         let status = failure.map_or(expected, |(_, status)| status);
-        names.outcome(call, expected, status, real_now).record(&mut self.section, history);
+        let outcome = names.outcome(call, expected, status, real_now);
+        if self.options.forgets {
+            outcome.record_keeping_restart(&mut self.section, history);
+        } else {
+            outcome.record(&mut self.section, history);
+        }
         Ok(if failure.is_some() { ActionResult::Failed } else { ActionResult::Done })
     }
 

@@ -23,6 +23,8 @@ use crate::schedule::{Schedule, schedule};
 pub struct Assessment {
     /// What should happen and doesn't.
     pub shortfalls: Vec<Shortfall>,
+    /// The primitives that run nowhere yet, and whose start is on its way.
+    pub starting: BTreeSet<String>,
     /// What runs, or is promoted, more often than it may.
     pub duplicates: Vec<Duplicate>,
     /// The active primitives that the cluster doesn't manage, each with a node and the reason.
@@ -73,6 +75,7 @@ impl Assessment {
         Self {
             shortfalls,
             held,
+            starting: search.starting(),
             ignores_quorum: plain.run.cluster.options.no_quorum_policy == NoQuorumPolicy::Ignore,
             duplicates: search.duplicates(),
             passed_over: bans.get(&BanReason::FailedPromotion).cloned().unwrap_or_default(),
@@ -140,6 +143,15 @@ impl<'s, 'c> Search<'s, 'c> {
             _ => found,
         };
         missing.into_iter().map(with_root_cause).collect()
+    }
+
+    fn starting(&self) -> BTreeSet<String> {
+        let run = self.run;
+        let is_pending = |id: ResourceId| run[id].pending.as_ref().is_some_and(|pending| pending.task == Task::Start);
+        let is_inactive = |&id: &ResourceId| run[id].active_on.is_empty() || is_pending(id);
+        let will_start = |&id: &ResourceId| is_pending(id) || self.progress.hindrance(id, Task::Start).is_none();
+        let inactive = self.instances.iter().filter(|(_, instances)| instances.iter().all(is_inactive));
+        inactive.filter(|(_, instances)| instances.iter().any(will_start)).map(|(&name, _)| name.to_owned()).collect()
     }
 
     /// An unclean node where a primitive may be running. Nothing is probed on an online node after a cleanup while it waits to be

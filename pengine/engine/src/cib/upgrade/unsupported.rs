@@ -65,7 +65,7 @@ impl Upgrade<'_> {
                 continue;
             }
             let is_removed = |name: &str| element.attr(name).is_some_and(|id| removed.contains(id));
-            if ["rsc", "with-rsc", "first", "then"].into_iter().any(is_removed) {
+            if crate::cib::RESOURCE_REFERENCES.into_iter().any(is_removed) {
                 self.discard(id);
                 continue;
             }

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::moment::{FailureId, Moment};
+use super::moment::Moment;
+use super::state::FailureId;
 use super::trial::AttributeChange;
 use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::CommandChange;
@@ -108,7 +109,7 @@ impl Author {
     /// Who changed the configuration between two moments. The CIB only says who made the last change.
     pub(super) fn of_change(before: &Moment, now: &Moment) -> Self {
         let is_one_change = now.version[0] == before.version[0] && before.version[1].checked_add(1) == Some(now.version[1]);
-        if is_one_change { now.author.clone() } else { Self::default() }
+        if is_one_change { now.marks.author.clone() } else { Self::default() }
     }
 }
 
@@ -120,7 +121,7 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
     let Some(before) = before else { return vec![Cause::Beginning] };
     let mut found: Vec<Cause> =
         new_failures(before, now).map(|operation| Cause::Failure { operation: operation.clone() }).collect();
-    for node in now.nodes.values().filter(|node| !now.unseen.contains(&node.name)) {
+    for node in now.state.nodes.values().filter(|node| !now.state.unseen.contains(&node.name)) {
         let change = node_change(before.node(&node.name), node)
             .or_else(|| has_rejoined(before, now, &node.name).then_some(NodeChange::Joined));
         // The scheduler shuts a remote or guest node down when its resource is disabled. That is an effect of the change.
@@ -129,11 +130,11 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
         };
         found.extend(change.filter(|change| !is_effect(change)).map(|change| Cause::Node { node: node.name.clone(), change }));
     }
-    if before.has_quorum != now.has_quorum {
-        found.push(Cause::Quorum { has_quorum: now.has_quorum });
+    if before.state.has_quorum != now.state.has_quorum {
+        found.push(Cause::Quorum { has_quorum: now.state.has_quorum });
     }
-    for (ticket, &granted) in &now.tickets {
-        if before.tickets.get(ticket).copied().unwrap_or(false) != granted {
+    for (ticket, &granted) in &now.state.tickets {
+        if before.state.tickets.get(ticket).copied().unwrap_or(false) != granted {
             found.push(Cause::Ticket { ticket: ticket.clone(), granted });
         }
     }
@@ -156,7 +157,7 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
 
 /// Whether a node has left and come back between two inputs. It has then lost all its records.
 fn has_rejoined(before: &Moment, now: &Moment, node: &str) -> bool {
-    let since = before.member_since.get(node).zip(now.member_since.get(node));
+    let since = before.state.member_since.get(node).zip(now.state.member_since.get(node));
     (since.is_some_and(|(old, new)| *old > 0 && new > old) || was_fenced_and_is_back(before, now, node))
         && !now.records.places().any(|(_, other)| other == node)
 }
@@ -165,14 +166,14 @@ fn has_rejoined(before: &Moment, now: &Moment, node: &str) -> bool {
 /// attributes that don't count failures.
 pub(super) fn was_fenced_and_is_back(before: &Moment, now: &Moment, node: &str) -> bool {
     let has_attributes = |moment: &Moment| {
-        let names = moment.attributes.keys().filter(|(own, _)| own == node).map(|(_, name)| name);
+        let names = moment.state.attributes.keys().filter(|(own, _)| own == node).map(|(_, name)| name);
         names.into_iter().any(|name| !name.starts_with("fail-count-") && !name.starts_with("last-failure-"))
     };
     // Another coordinator, or a new daemon of the node, begins without both, too.
     before.plans_for_node(node, NodeVerb::Fence)
         && before.coordinator() == now.coordinator()
         && now.coordinator() != Some(node)
-        && !now.crashed_daemons.iter().any(|crashed| crashed == node)
+        && !now.marks.crashed_daemons.iter().any(|crashed| crashed == node)
         && [before, now].iter().all(|moment| moment.node(node).is_some_and(|node| node.online))
         && !now.records.places().any(|(_, other)| other == node)
         && has_attributes(before)
@@ -182,8 +183,8 @@ pub(super) fn was_fenced_and_is_back(before: &Moment, now: &Moment, node: &str) 
 /// The nodes that were members all the time, with the same daemon. Others lose their records without a cleanup.
 fn steady_nodes<'m>(before: &Moment, now: &'m Moment) -> BTreeSet<&'m String> {
     let is_member = |moment: &Moment, name: &str| moment.node(name).is_some_and(|node| node.online && !node.pending);
-    let is_back = |name: &String| now.crashed_daemons.contains(name) || has_rejoined(before, now, name);
-    now.nodes.keys().filter(|name| is_member(before, name) && is_member(now, name) && !is_back(name)).collect()
+    let is_back = |name: &String| now.marks.crashed_daemons.contains(name) || has_rejoined(before, now, name);
+    now.state.nodes.keys().filter(|name| is_member(before, name) && is_member(now, name) && !is_back(name)).collect()
 }
 
 fn place_of(failed: &FailedAction) -> Option<(&str, &str)> {
@@ -192,10 +193,12 @@ fn place_of(failed: &FailedAction) -> Option<(&str, &str)> {
 
 /// The failures that were cleaned up or have expired. A newer failure replaces an older one, and maintenance hides some.
 fn forgotten_failures<'m>(before: &'m Moment, now: &'m Moment) -> impl Iterator<Item = &'m FailedAction> {
-    let (steady, failed): (_, BTreeSet<_>) = (steady_nodes(before, now), now.failures.iter().filter_map(place_of).collect());
-    before.failures.iter().filter(move |old| {
+    let (steady, failed): (_, BTreeSet<_>) =
+        (steady_nodes(before, now), now.state.failures.iter().filter_map(place_of).collect());
+    before.state.failures.iter().filter(move |old| {
         let is_gone = |place: (&str, &str)| !failed.contains(&place) && now.is_configured(now.record_name(place.0));
-        let is_hidden = |place: (&str, &str)| now.is_unmanaged(place.0) && now.recorded_failures.contains(&FailureId::of(old));
+        let is_hidden =
+            |place: (&str, &str)| now.is_unmanaged(place.0) && now.state.recorded_failures.contains(&FailureId::of(old));
         steady.contains(&old.node) && place_of(old).is_some_and(|place| is_gone(place) && !is_hidden(place))
     })
 }
@@ -216,11 +219,12 @@ pub(super) fn erased_records<'m>(before: &'m Moment, now: &'m Moment) -> BTreeMa
 
 pub(super) fn new_failures<'m>(before: &'m Moment, now: &'m Moment) -> impl Iterator<Item = &'m FailedAction> {
     let old: BTreeSet<FailureId> =
-        before.failures.iter().map(FailureId::of).chain(before.recorded_failures.iter().cloned()).collect();
+        before.state.failures.iter().map(FailureId::of).chain(before.state.recorded_failures.iter().cloned()).collect();
     // After the restart of a daemon, the probes bring back the old failures of its node.
-    let is_restored =
-        |new: &FailedAction| before.crashed_daemons.contains(&new.node) && new.last_change.is_some_and(|time| time < before.time);
-    now.failures.iter().filter(move |new| !old.contains(&FailureId::of(new)) && !is_restored(new))
+    let is_restored = |new: &FailedAction| {
+        before.marks.crashed_daemons.contains(&new.node) && new.last_change.is_some_and(|time| time < before.time)
+    };
+    now.state.failures.iter().filter(move |new| !old.contains(&FailureId::of(new)) && !is_restored(new))
 }
 
 fn node_change(old: Option<&NodeStatus>, new: &NodeStatus) -> Option<NodeChange> {
@@ -251,9 +255,9 @@ pub(super) fn counted_resource(attribute: &str) -> Option<&str> {
 }
 
 pub(super) fn changed_attributes<'m>(before: &'m Moment, now: &'m Moment) -> Vec<AttributeChange<'m>> {
-    let names: BTreeSet<&(String, String)> = before.attributes.keys().chain(now.attributes.keys()).collect();
+    let names: BTreeSet<&(String, String)> = before.state.attributes.keys().chain(now.state.attributes.keys()).collect();
     let change = |key: &'m (String, String)| {
-        let [old, new] = [before, now].map(|moment| moment.attributes.get(key).map(String::as_str));
+        let [old, new] = [before, now].map(|moment| moment.state.attributes.get(key).map(String::as_str));
         // Fail counts end with their node, without a cleanup.
         let went_with_node =
             new.is_none() && counted_resource(&key.1).is_some() && now.node(&key.0).is_some_and(|node| !node.online);

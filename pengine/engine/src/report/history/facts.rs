@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::slice::from_ref;
 
 use super::cause::{Cause, NodeChange};
-use super::moment::{FailureId, Moment, PlannedChange};
+use super::moment::{Moment, PlannedChange};
+use super::state::FailureId;
 use crate::analysis::explain::{Chain, Fact, MainCause, NodeEvent, Subject, chains};
 use crate::cib::Cib;
 use crate::model::PrintedKey;
@@ -87,7 +88,7 @@ impl Facts {
     /// The leading failures that an earlier input has no record of. The status leaves out some, such as those on a lost node.
     pub(super) fn failures_since(&self, before: &Moment) -> Vec<&Chain> {
         let old: BTreeSet<_> =
-            before.recorded_failures.iter().cloned().chain(before.failures.iter().map(FailureId::of)).collect();
+            before.state.recorded_failures.iter().cloned().chain(before.state.failures.iter().map(FailureId::of)).collect();
         let old: BTreeSet<_> = old.iter().filter_map(FailureId::occasion).collect();
         let is_new = |chain: &&Chain| matches!(&chain.fact, Fact::Failure { resource, node, failure, .. } if !old.contains(&(resource.as_str(), node.as_str(), failure.at)));
         self.leading.iter().filter(is_new).collect()

@@ -23,7 +23,11 @@ use crate::report::document::{NodeVerb, PlannedAction, Verb};
 pub(super) fn is_event(before: &Moment, now: &Moment, selection: Selection<'_>) -> bool {
     causes(Some(before), now, Vec::new()).iter().any(|cause| is_selected_event(cause, selection))
         || fenced(before, now).any(|node| is_selected(selection, None, node))
-        || now.crashed_daemons.iter().any(|node| !before.crashed_daemons.contains(node) && is_selected(selection, None, node))
+        || now
+            .marks
+            .crashed_daemons
+            .iter()
+            .any(|node| !before.marks.crashed_daemons.contains(node) && is_selected(selection, None, node))
 }
 
 fn is_selected_event(cause: &Cause, selection: Selection<'_>) -> bool {
@@ -51,8 +55,11 @@ fn place_of_failure(chain: &Chain) -> Option<(&str, &str)> {
 }
 
 fn fenced<'m>(before: &'m Moment, now: &'m Moment) -> impl Iterator<Item = &'m str> {
-    let down =
-        now.nodes.values().filter(|node| (!node.online && !node.unclean) || was_fenced_and_is_back(before, now, &node.name));
+    let down = now
+        .state
+        .nodes
+        .values()
+        .filter(|node| (!node.online && !node.unclean) || was_fenced_and_is_back(before, now, &node.name));
     let down = down.map(|node| node.name.as_str());
     down.filter(|node| before.plans_for_node(node, NodeVerb::Fence))
 }
@@ -80,12 +87,14 @@ impl Inquiry<'_> {
         let changes_configuration = |reason: &Reason| {
             matches!(reason, Reason::Change { cause: Cause::Configuration { .. }, bearing: Bearing::Recent, .. })
         };
-        if let Some(request) = self.now.request.clone().filter(|_| !reasons.iter().any(changes_configuration)) {
+        if let Some(request) = self.now.marks.request.clone().filter(|_| !reasons.iter().any(changes_configuration)) {
             reasons.insert(0, Reason::Request(request));
         }
         reasons.extend(self.events_of_input(&reasons));
         let is_back = |node: &str| self.now.node(node).is_some_and(|node| node.online);
-        reasons.extend(self.now.crashed_daemons.iter().map(|node| Reason::Crash { node: node.clone(), is_back: is_back(node) }));
+        reasons.extend(
+            self.now.marks.crashed_daemons.iter().map(|node| Reason::Crash { node: node.clone(), is_back: is_back(node) }),
+        );
         let is_aside = |reason: &Reason| matches!(reason, Reason::Change { bearing: Bearing::Aside, .. });
         if reasons.iter().all(is_aside) {
             reasons.push(self.without_event());
@@ -111,7 +120,7 @@ impl Inquiry<'_> {
         let is_event = |chain: &&Chain| match &chain.fact {
             Fact::ActiveOnSeveral { .. } => true,
             Fact::Ticket { ticket, standby: true } => {
-                self.before.is_some_and(|(before, _)| !before.tickets_in_standby.contains(ticket))
+                self.before.is_some_and(|(before, _)| !before.state.tickets_in_standby.contains(ticket))
             }
             // `pengined` restarts a resource by marking its parameters as outdated.
             Fact::ParametersChanged { resource, .. } | Fact::AgentChanged { resource } => {
@@ -140,11 +149,13 @@ impl Inquiry<'_> {
         };
         let chains: Vec<Chain> = self.facts.leading.iter().filter(says_more).cloned().collect();
         let has_recovered =
-            |node: &String| !self.now.crashed_daemons.contains(node) && self.now.node(node).is_some_and(|node| node.online);
+            |node: &String| !self.now.marks.crashed_daemons.contains(node) && self.now.node(node).is_some_and(|node| node.online);
         match self.before {
             _ if !chains.is_empty() => Reason::Facts(chains),
-            Some((before, _)) if !before.crashed_daemons.is_empty() && before.crashed_daemons.iter().all(has_recovered) => {
-                Reason::Probed { nodes: before.crashed_daemons.clone() }
+            Some((before, _))
+                if !before.marks.crashed_daemons.is_empty() && before.marks.crashed_daemons.iter().all(has_recovered) =>
+            {
+                Reason::Probed { nodes: before.marks.crashed_daemons.clone() }
             }
             Some((before, _)) if self.now.continues(before) => Cause::Continuation.into(),
             Some(_) => Cause::Unknown.into(),
@@ -184,7 +195,7 @@ impl Inquiry<'_> {
         let trial = Trial { planned: self.planned, now: (self.now, self.new), before: Some((before, old)) };
         let fenced: BTreeSet<&str> = fenced(before, self.now).collect();
         // The request itself says that a person has confirmed it.
-        let by_device = fenced.iter().filter(|&&node| self.now.confirmed_off.as_deref() != Some(node));
+        let by_device = fenced.iter().filter(|&&node| self.now.marks.confirmed_off.as_deref() != Some(node));
         let mut reasons: Vec<Reason> = by_device.map(|node| Reason::Fenced((*node).to_owned())).collect();
         // The search for chains doesn't see each way by which a failure changes scores, so a trial decides about the others.
         let are_few = causes.iter().filter(|cause| matches!(cause, Cause::Failure { .. })).count() <= MOST_TRIALS;
@@ -200,7 +211,7 @@ impl Inquiry<'_> {
                 Cause::Forgotten { operation, .. } if operation.ends_with(LAST_ENTRY) => continue,
                 Cause::Attribute { .. } | Cause::Continuation | Cause::Unknown | Cause::Beginning => continue,
                 // Under `pengined`, each change that a person made is told.
-                Cause::Configuration { author, changes } if !self.planned.is_empty() && self.now.request.is_none() => {
+                Cause::Configuration { author, changes } if !self.planned.is_empty() && self.now.marks.request.is_none() => {
                     let tried = old.configuration().zip(self.new.configuration());
                     let changes = tried.map_or_else(
                         || changes.clone(),
@@ -215,7 +226,9 @@ impl Inquiry<'_> {
             };
             reasons.extend(self.tell(cause, is_needed));
         }
-        reasons.extend(before.tickets_in_standby.difference(&self.now.tickets_in_standby).cloned().map(Reason::TicketActive));
+        reasons.extend(
+            before.state.tickets_in_standby.difference(&self.now.state.tickets_in_standby).cloned().map(Reason::TicketActive),
+        );
         reasons.extend(erasures(before, self.now));
         if !self.planned.is_empty() {
             reasons.extend(trial.dates().into_iter().map(|(id, holds)| Reason::Date { id, holds }));
@@ -331,6 +344,6 @@ fn erasures(before: &Moment, now: &Moment) -> Vec<Reason> {
     }
     groups
         .into_iter()
-        .map(|(resources, nodes)| Reason::Erased { resources, nodes, may_be_refresh: !now.names_requests })
+        .map(|(resources, nodes)| Reason::Erased { resources, nodes, may_be_refresh: !now.marks.names_requests })
         .collect()
 }

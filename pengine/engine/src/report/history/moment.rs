@@ -5,18 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashMap;
 
 use super::Requested;
-use super::cause::{Author, new_failures};
+use super::cause::new_failures;
+use super::marks::Marks;
 use super::outcome::{Outcome, Progress, progress};
 use super::records::Records;
+use super::state::State;
 use super::steps::{Operation, Step, steps_of};
 use crate::agent::SecretNames;
 use crate::analysis::careful::Policy;
 use crate::analysis::reason::REQUESTED_RESTART;
-use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
-use crate::cib::{Cib, ElementRef, TimeZone, parse_integer};
-use crate::model::{Cluster, PrintedKey, ResourceId, Settings, Task};
+use crate::cib::{Cib, TimeZone};
+use crate::model::{Cluster, PrintedKey, Resource, ResourceId, Settings, Task};
 use crate::read::history::matching::base_name;
-use crate::report::document::{FailedAction, NodeStatus, NodeType, NodeVerb, PlannedAction, ReasonNote, Verb};
+use crate::report::document::{NodeStatus, NodeType, NodeVerb, PlannedAction, ReasonNote, Verb};
 use crate::schedule::{Schedule, Snapshot};
 
 /// The state of a cluster at the time of a decision, and the decision.
@@ -26,36 +27,12 @@ pub struct Moment {
     pub time: i64,
     /// The planned changes of nodes and resources.
     pub changes: Vec<PlannedChange>,
-    pub(super) has_quorum: bool,
-    pub(super) nodes: BTreeMap<String, NodeStatus>,
-    /// When each node became a member, if the input says it.
-    pub(super) member_since: BTreeMap<String, i64>,
-    pub(super) failures: Vec<FailedAction>,
-    /// The last failure in each history. During maintenance, the status leaves some of them out.
-    pub(super) recorded_failures: BTreeSet<FailureId>,
-    /// The values of transient node attributes by node and name.
-    pub(super) attributes: BTreeMap<(String, String), String>,
-    pub(super) tickets: BTreeMap<String, bool>,
-    pub(super) tickets_in_standby: BTreeSet<String>,
     /// The version of the CIB: `admin_epoch`, `epoch` and `num_updates`. It grows with each change.
     pub version: [i64; 3],
-    pub(super) author: Author,
-    /// What a user had just asked for. Only `pengined` records that.
-    pub(super) request: Option<Requested>,
-    /// The node that this request has confirmed to be off.
-    pub(super) confirmed_off: Option<String>,
-    /// The nodes whose last fencing has failed.
-    pub(super) unfenced: BTreeSet<String>,
+    pub(super) state: State,
+    pub(super) marks: Marks,
     /// It is the present state, and no saved input.
     pub(super) is_present: bool,
-    /// The nodes whose daemons have crashed. Nothing is planned until they are back and probed.
-    pub(super) crashed_daemons: Vec<String>,
-    /// The input lacks the records of connections, so it doesn't show the true states of remote nodes.
-    is_probing_remotes: bool,
-    /// The nodes that a new coordinator has not seen yet. Nothing need have happened to them.
-    pub(super) unseen: BTreeSet<String>,
-    /// `pengined` has saved the input, so it names each request.
-    pub(super) names_requests: bool,
     pub(super) records: Records,
     /// The parameters that its history marks as private.
     pub(super) secrets: SecretNames,
@@ -84,31 +61,6 @@ struct PlannedOperations {
     blocked: Vec<Operation>,
 }
 
-/// Tells one failure of an operation from another.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct FailureId {
-    node: String,
-    key: String,
-    call: Option<i64>,
-    last_change: Option<i64>,
-}
-
-impl FailureId {
-    pub(super) fn of(failed: &FailedAction) -> Self {
-        Self { node: failed.node.clone(), key: failed.key.clone(), call: failed.call, last_change: failed.last_change }
-    }
-
-    /// The resource, the node and the time.
-    pub(super) fn occasion(&self) -> Option<(&str, &str, Option<i64>)> {
-        Some((base_name(PrintedKey::parse(&self.key)?.resource), &self.node, self.last_change))
-    }
-
-    fn read(state: ElementRef<'_>, entry: ElementRef<'_>) -> Option<Self> {
-        let [call, last_change] = ["call-id", "last-rc-change"].map(|name| entry.attr(name).and_then(parse_integer));
-        Some(Self { node: state.attr("uname")?.to_owned(), key: entry.attr("operation_key")?.to_owned(), call, last_change })
-    }
-}
-
 /// A planned change of a node or resource.
 #[derive(Debug, Clone, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
@@ -134,12 +86,49 @@ fn stuck_resources<'s>(schedule: &'s Schedule<'_>) -> BTreeSet<&'s str> {
     &owners(true) - &owners(false)
 }
 
+fn configured_primitives(cluster: &Cluster) -> BTreeMap<String, Primitive> {
+    let all = cluster.all_resources().into_iter().map(|id| &cluster[id]);
+    let entry = |resource: &Resource| {
+        let name = resource.printed_name();
+        let is_anonymous_instance = name != resource.id;
+        (
+            name.to_owned(),
+            Primitive { is_managed: resource.managed, is_anonymous_instance, waits_for_fencing: resource.needs_fencing() },
+        )
+    };
+    all.filter(|resource| resource.is_primitive() && !resource.removed).map(entry).collect()
+}
+
+/// The summary of a plan, in which all that never runs is marked as blocked.
+fn awaited_actions(schedule: &mut Schedule<'_>, state: &State) -> Vec<PlannedAction> {
+    let mut actions = schedule.summary();
+    let (stuck, mut stopping) = (stuck_resources(schedule), BTreeSet::new());
+    for action in &mut actions {
+        if let PlannedAction::Resource(planned) = action {
+            planned.blocked |= stuck.contains(planned.resource.as_str());
+            stopping.extend((planned.action == Verb::Stop).then(|| planned.resource.clone()));
+        }
+    }
+    // While a guest is stopped or stopping, each plan has blocked starts of its connection and its contents, which nobody waits for.
+    let is_off = |name: &String| {
+        state.nodes.get(name).is_some_and(|node| node.kind == NodeType::Guest && (!node.online || stopping.contains(name)))
+    };
+    actions.retain(|action| match action {
+        PlannedAction::Resource(planned) if planned.blocked && planned.action == Verb::Start => {
+            !is_off(&planned.resource) && !planned.destination.as_ref().is_some_and(is_off)
+        }
+        _ => true,
+    });
+    actions
+}
+
 impl Moment {
     /// Keeps the states of the remote nodes that only look offline.
     pub(super) fn follow(&mut self, before: &Self) {
-        let looks_offline = |node: &&mut NodeStatus| self.is_probing_remotes && !node.online && node.kind != NodeType::Member;
-        for node in self.nodes.values_mut().filter(looks_offline) {
-            before.nodes.get(&node.name).into_iter().for_each(|earlier| node.clone_from(earlier));
+        let looks_offline =
+            |node: &&mut NodeStatus| self.marks.is_probing_remotes && !node.online && node.kind != NodeType::Member;
+        for node in self.state.nodes.values_mut().filter(looks_offline) {
+            before.state.nodes.get(&node.name).into_iter().for_each(|earlier| node.clone_from(earlier));
         }
     }
 
@@ -147,83 +136,21 @@ impl Moment {
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings) -> Self {
         let mut snapshot = Snapshot::read(cib, settings);
-        let status = snapshot.status();
+        let (status, marks) = (snapshot.status(), Marks::of(cib));
         let mut schedule = snapshot.schedule().under(Policy::named_in(cib));
-        let crashed_daemons = Requested::crashed_daemons(cib);
-        let is_probing_remotes = Requested::is_probing_remotes(cib);
-        let actions = if crashed_daemons.is_empty() && !is_probing_remotes { schedule.summary() } else { Vec::new() };
-        let cluster = &schedule.run.cluster;
-        let ids: FxHashMap<&str, ResourceId> =
-            cluster.all_resources().into_iter().map(|id| (cluster[id].id.as_str(), id)).collect();
-        let configured = ids.values().map(|&id| &cluster[id]).filter(|resource| resource.is_primitive() && !resource.removed);
-        let primitives: BTreeMap<String, Primitive> = configured
-            .map(|resource| {
-                let name = resource.printed_name();
-                (
-                    name.to_owned(),
-                    Primitive {
-                        is_managed: resource.managed,
-                        is_anonymous_instance: name != resource.id,
-                        waits_for_fencing: resource.needs_fencing(),
-                    },
-                )
-            })
-            .collect();
+        let state = State::of(cib, status, &schedule.run.cluster);
+        let primitives = configured_primitives(&schedule.run.cluster);
         let records = Records::of(cib, |name| record_name(&primitives, name));
-        let stuck = stuck_resources(&schedule);
-        let stopping = actions.iter().filter_map(|action| match action {
-            PlannedAction::Resource(planned) if planned.action == Verb::Stop => Some(planned.resource.clone()),
-            _ => None,
-        });
-        let stopping: BTreeSet<String> = stopping.collect();
-        let actions = actions.into_iter().map(|mut action| {
-            if let PlannedAction::Resource(planned) = &mut action {
-                planned.blocked |= stuck.contains(planned.resource.as_str());
-            }
-            with_requested_restart(action, &records, &primitives)
-        });
-        // While a guest is stopped or stopping, each plan has blocked starts of its connection and its contents, which nobody waits for.
-        let is_off = |name: &String| {
-            status
-                .nodes
-                .iter()
-                .any(|node| node.name == *name && node.kind == NodeType::Guest && (!node.online || stopping.contains(name)))
-        };
-        let actions = actions.filter(|action| match action {
-            PlannedAction::Resource(planned) if planned.blocked && planned.action == Verb::Start => {
-                !is_off(&planned.resource) && !planned.destination.as_ref().is_some_and(is_off)
-            }
-            _ => true,
-        });
-        let changes = actions.map(|action| PlannedChange::of(cluster, &ids, action)).collect();
-        let root = |name: &str| cib.root().attr(name);
-        let number = |name| root(name).and_then(|text| text.parse().ok()).unwrap_or(0);
-        let text = |name| root(name).filter(|text| !text.is_empty()).map(str::to_owned);
-        let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-        let seen: BTreeSet<&str> = states.filter_map(|state| state.attr("uname")).collect();
-        let unseen = status.nodes.iter().filter(|node| node.unclean && !seen.contains(node.name.as_str()));
-        let unseen = unseen.map(|node| node.name.clone()).collect();
+        let actions = if marks.plans_only_probes() { Vec::new() } else { awaited_actions(&mut schedule, &state) };
+        let actions = actions.into_iter().map(|action| with_requested_restart(action, &records, &primitives));
+        let number = |name| cib.root().attr(name).and_then(|text| text.parse().ok()).unwrap_or(0);
         let mut moment = Self {
             time: settings.now,
-            changes,
-            has_quorum: cluster.has_quorum,
-            nodes: status.nodes.into_iter().map(|node| (node.name.clone(), node)).collect(),
-            member_since: member_since(cib),
-            failures: status.failed_actions.unwrap_or_default(),
-            recorded_failures: recorded_failures(cib),
-            attributes: transient_attributes(cib),
-            tickets: cluster.tickets.iter().map(|ticket| (ticket.id.clone(), ticket.granted)).collect(),
-            tickets_in_standby: cluster.tickets.iter().filter(|ticket| ticket.standby).map(|ticket| ticket.id.clone()).collect(),
+            changes: PlannedChange::all(&schedule.run.cluster, actions),
             version: ["admin_epoch", "epoch", "num_updates"].map(number),
-            author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
-            request: Requested::of(cib),
-            confirmed_off: Requested::confirmed_off(cib),
-            unfenced: nodes_with_attribute(cib, FAILED_FENCING),
+            state,
+            marks,
             is_present: false,
-            crashed_daemons,
-            is_probing_remotes,
-            unseen,
-            names_requests: Policy::named_in(cib) == Policy::Careful,
             records,
             secrets: SecretNames::default().with_history(cib.root()),
             zone: cib.zone_or_utc(),
@@ -256,12 +183,12 @@ impl Moment {
     /// The node that decided, if the input names it.
     #[must_use]
     pub fn coordinator(&self) -> Option<&str> {
-        self.nodes.values().find(|node| node.is_dc).map(|node| node.name.as_str())
+        self.state.nodes.values().find(|node| node.is_dc).map(|node| node.name.as_str())
     }
 
     /// The names of all nodes.
     pub fn node_names(&self) -> impl Iterator<Item = &str> {
-        self.nodes.keys().map(String::as_str)
+        self.state.nodes.keys().map(String::as_str)
     }
 
     /// Whether both inputs have the same configuration, as far as its version says.
@@ -274,7 +201,7 @@ impl Moment {
     #[must_use]
     pub fn new_changes(&self, before: Option<&Self>) -> Vec<PlannedChange> {
         // What had waited for a fencing is set off by the confirmation.
-        let Some(before) = before.filter(|_| self.confirmed_off.is_none()) else { return self.changes.clone() };
+        let Some(before) = before.filter(|_| self.marks.confirmed_off.is_none()) else { return self.changes.clone() };
         let failed: BTreeSet<&str> =
             new_failures(before, self).filter_map(|at| Some(base_name(PrintedKey::parse(&at.key)?.resource))).collect();
         let is_new = |change: &&PlannedChange| failed.contains(change.subject()) || !self.has_inherited(change, before);
@@ -334,11 +261,18 @@ impl Moment {
         self.leaving.get(node) == Some(&verb)
     }
 
+    /// The nodes whose last fencing has failed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unfenced(&self) -> &BTreeSet<String> {
+        &self.marks.unfenced
+    }
+
     /// The request of a user that led to this input, such as a restart or a cleanup.
     #[doc(hidden)]
     #[must_use]
     pub fn request(&self) -> Option<&Requested> {
-        self.request.as_ref()
+        self.marks.request.as_ref()
     }
 
     /// Whether a node is a remote, guest or bundle node. The cluster knows of such a node only through its connection.
@@ -348,11 +282,11 @@ impl Moment {
     }
 
     pub(super) fn node(&self, name: &str) -> Option<&NodeStatus> {
-        self.nodes.get(name)
+        self.state.nodes.get(name)
     }
 
     pub(super) fn attribute(&self, node: &str, name: &str) -> Option<&str> {
-        self.attributes.get(&(node.to_owned(), name.to_owned())).map(String::as_str)
+        self.state.attributes.get(&(node.to_owned(), name.to_owned())).map(String::as_str)
     }
 
     pub(super) fn record_name<'n>(&self, resource: &'n str) -> &'n str {
@@ -390,6 +324,12 @@ fn record_name<'n>(primitives: &BTreeMap<String, Primitive>, resource: &'n str) 
 }
 
 impl PlannedChange {
+    fn all(cluster: &Cluster, actions: impl Iterator<Item = PlannedAction>) -> Vec<Self> {
+        let ids: FxHashMap<&str, ResourceId> =
+            cluster.all_resources().into_iter().map(|id| (cluster[id].id.as_str(), id)).collect();
+        actions.map(|action| Self::of(cluster, &ids, action)).collect()
+    }
+
     fn of(cluster: &Cluster, ids: &FxHashMap<&str, ResourceId>, action: PlannedAction) -> Self {
         let mut parts_of = Vec::new();
         if let PlannedAction::Resource(planned) = &action {
@@ -459,35 +399,4 @@ fn with_requested_restart(
         REQUESTED_RESTART.clone_into(&mut reason.text);
     }
     action
-}
-
-fn member_since(cib: &Cib) -> BTreeMap<String, i64> {
-    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    let since = |state: ElementRef<'_>| Some((state.attr("uname")?.to_owned(), parse_integer(state.attr("in_ccm")?)?));
-    states.filter_map(since).collect()
-}
-
-fn recorded_failures(cib: &Cib) -> BTreeSet<FailureId> {
-    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    let is_failure = |entry: &ElementRef<'_>| entry.id().is_some_and(|id| id.ends_with("_last_failure_0"));
-    states
-        .flat_map(|state| state.descendants().filter(is_failure).filter_map(move |entry| FailureId::read(state, entry)))
-        .collect()
-}
-
-fn transient_attributes(cib: &Cib) -> BTreeMap<(String, String), String> {
-    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    let mut found = BTreeMap::new();
-    for state in states {
-        let node = state.attr("uname").or_else(|| state.id()).unwrap_or_default();
-        let attributes = state.child("transient_attributes").into_iter().flat_map(|all| all.descendants());
-        for pair in attributes.filter(|element| element.name() == "nvpair") {
-            let (Some(name), Some(value)) = (pair.attr("name"), pair.attr("value")) else { continue };
-            let is_internal = name.starts_with('#') && !name.starts_with("#health") && !name.starts_with("#node-unfenced");
-            if !is_internal && !name.starts_with("last-failure-") && !matches!(name, "probe_complete" | "shutdown") {
-                found.insert((node.to_owned(), name.to_owned()), value.to_owned());
-            }
-        }
-    }
-    found
 }

@@ -114,20 +114,20 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
     /// Whether a person had to confirm that a node is off, because no device has fenced it.
     fn is_confirmed_off(&self, node: &str) -> bool {
         let end = self.later.clone().find(|moment| !awaits_fencing(moment, node));
-        end.is_some_and(|end| end.confirmed_off.as_deref() == Some(node))
+        end.is_some_and(|end| end.marks.confirmed_off.as_deref() == Some(node))
     }
 
     /// Whether a node has been waiting for its fencing ever since, and its last attempt has failed.
     fn keeps_failing(&self, node: &str) -> bool {
         self.later.clone().all(|moment| awaits_fencing(moment, node))
-            && self.later.clone().last().is_some_and(|last| last.is_present && last.unfenced.contains(node))
+            && self.later.clone().last().is_some_and(|last| last.is_present && last.marks.unfenced.contains(node))
     }
 
     /// Whether a node is online again after its fencing has failed. The daemon would have saved an input after a success.
     fn was_given_up(&self, node: &str) -> bool {
         let waiting = once(self.now).chain(self.later.clone()).take_while(|moment| awaits_fencing(moment, node));
         let end = self.later.clone().find(|moment| !awaits_fencing(moment, node));
-        waiting.last().is_some_and(|last| last.unfenced.contains(node))
+        waiting.last().is_some_and(|last| last.marks.unfenced.contains(node))
             && end.and_then(|end| end.node(node)).is_some_and(|node| node.online)
     }
 
@@ -170,7 +170,7 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
                 Progress::Untouched if !next.plans(name, step) => {
                     return self.of_connection_attempt(name, step, next).unwrap_or(Outcome::NotDone);
                 }
-                Progress::Untouched if next.confirmed_off.is_some() => return Outcome::Blocked,
+                Progress::Untouched if next.marks.confirmed_off.is_some() => return Outcome::Blocked,
                 // The line of that change shows it, and it happens only once.
                 Progress::Untouched if next.plans_anew(name, step, planner) => return Outcome::NotDone,
                 Progress::Untouched => planner = next,

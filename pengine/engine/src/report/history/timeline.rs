@@ -76,7 +76,7 @@ impl Timeline {
         let before = self.earlier(at).next().map(|(_, place)| &place.moment);
         let mut changes = now.new_changes(before);
         changes.retain(|change| selection.has_change(change));
-        let is_requested = now.request.is_some() && selection.is_all();
+        let is_requested = now.marks.request.is_some() && selection.is_all();
         // A service that can't be recovered has no changes, but its failure matters most.
         let is_worth_telling =
             !changes.is_empty() || is_requested || before.is_some_and(|before| is_event(before, now, selection));
@@ -128,7 +128,7 @@ impl Timeline {
             causes,
             reasons,
             chains: facts.leading,
-            request: now.request.clone(),
+            request: now.marks.request.clone(),
         })
     }
 

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use petgraph::unionfind::UnionFind;
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::known::{ATTRIBUTE_NAMES, RESOURCE_NAMES, is_known};
+use super::known::{ATTRIBUTE_NAMES, is_known};
 use super::names::{ByStem, is_pattern, stem, subject};
-use crate::cib::{Cib, ElementId, ElementRef};
+use crate::cib::{Cib, ElementId, ElementRef, TieGraph, TieKind};
 
 /// The sections of the configuration whose children belong to components.
 pub(super) const SECTIONS: [&str; 3] = ["resources", "constraints", "tags"];
@@ -55,6 +55,7 @@ impl Components {
         for section in sections().filter(|section| !SECTIONS.contains(&section.name())).chain(outside) {
             section.descendants().for_each(|element| links.link_reference(COMMON_SET, element));
         }
+        links.link_constraints(&TieGraph::of(cib.root(), |kind| !matches!(kind, TieKind::Whole | TieKind::Group)), &elements);
         let components = links.finish(&elements);
         (!components.time_readers.contains(&ComponentId::COMMON)).then_some(components)
     }
@@ -89,10 +90,6 @@ struct Links<'c> {
     by_stem: FxHashMap<&'c str, usize>,
     /// The targets of all `id-ref`s.
     referenced: FxHashSet<&'c str>,
-    /// The names that each tag and template stands for. They are connected only if a constraint names it.
-    members: FxHashMap<&'c str, Vec<&'c str>>,
-    /// The names in constraints, each with the constraint's set.
-    constrained: Vec<(usize, &'c str)>,
     attribute_readers: Vec<usize>,
     time_readers: Vec<usize>,
 }
@@ -103,8 +100,6 @@ impl<'c> Links<'c> {
             sets: UnionFind::new(COMMON_SET + 1 + pieces),
             by_stem: FxHashMap::default(),
             referenced: sections.flat_map(ElementRef::descendants).filter_map(|element| element.attr("id-ref")).collect(),
-            members: FxHashMap::default(),
-            constrained: Vec::new(),
             attribute_readers: Vec::new(),
             time_readers: Vec::new(),
         }
@@ -118,29 +113,32 @@ impl<'c> Links<'c> {
             match element.name() {
                 _ if !is_known(element) => return None,
                 "primitive" | "group" | "clone" | "master" if is_pattern(id()) => return None,
-                "primitive" | "group" | "clone" | "master" => {
-                    self.link(set, id());
-                    if let Some(template) = element.attr("template") {
-                        self.members.entry(template).or_default().push(id());
-                    }
-                }
+                "primitive" | "group" | "clone" | "master" => self.link(set, id()),
                 // Orders and sets with the same id share pseudo-actions.
                 "tag" | "rsc_order" | "resource_set" => self.link(set, id()),
-                "obj_ref" => self.members.entry(top.attr("id").unwrap_or_default()).or_default().push(id()),
-                "resource_ref" => self.constrained.push((set, id())),
                 "date_expression" => self.time_readers.push(set),
                 _ => {}
             }
             self.link_reference(set, element);
             if is_constraint {
-                self.link_constraint(set, element)?;
+                self.link_attributes(set, element)?;
             }
         }
         Some(())
     }
 
-    fn link_constraint(&mut self, set: usize, element: ElementRef<'c>) -> Option<()> {
-        self.constrained.extend(RESOURCE_NAMES.iter().filter_map(|name| Some((set, element.attr(name)?))));
+    /// Connects each constraint with all that it names.
+    fn link_constraints(&mut self, graph: &TieGraph<'c>, elements: &[(ElementId, usize)]) {
+        // Both are in the order of the document.
+        let mut elements = elements.iter();
+        for tie in graph.iter() {
+            let Some(&(_, set)) = elements.find(|(element, _)| *element == tie.element.element_id()) else { break };
+            graph.with_meant(tie.names()).into_iter().for_each(|name| self.link(set, name));
+        }
+    }
+
+    /// Connects a part of a constraint with the resources whose node attributes it reads.
+    fn link_attributes(&mut self, set: usize, element: ElementRef<'c>) -> Option<()> {
         for attribute in ATTRIBUTE_NAMES.iter().filter_map(|name| element.attr(name)) {
             // With a part of a resource's name in it, it can be any attribute.
             if attribute.contains('%') {
@@ -172,11 +170,7 @@ impl<'c> Links<'c> {
         self.sets.union(first, set);
     }
 
-    fn finish(mut self, elements: &[(ElementId, usize)]) -> Components {
-        while let Some((set, name)) = self.constrained.pop() {
-            self.link(set, name);
-            self.constrained.extend(self.members.remove(name).into_iter().flatten().map(|member| (set, member)));
-        }
+    fn finish(self, elements: &[(ElementId, usize)]) -> Components {
         let labels = self.sets.into_labeling();
         let component =
             |set: usize| if labels[set] == labels[COMMON_SET] { ComponentId::COMMON } else { ComponentId(labels[set]) };

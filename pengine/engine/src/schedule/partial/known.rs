@@ -1,12 +1,10 @@
 //! What a configuration may have if only a part of it is to be planned. Anything else may connect resources in a way that components
 //! don't show, and so gets a plan for all resources.
 
-use crate::cib::{ElementRef, Options};
+use crate::cib::{ElementRef, Options, RESOURCE_REFERENCES};
 use crate::model::Problem;
 use crate::schedule::Configuration;
 
-/// The attributes of constraints that name resources.
-pub(super) const RESOURCE_NAMES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
 /// The attributes of constraints and their rules that name node attributes.
 pub(super) const ATTRIBUTE_NAMES: [&str; 3] = ["attribute", "score-attribute", "node-attribute"];
 
@@ -83,7 +81,7 @@ pub(super) fn is_known(element: ElementRef<'_>) -> bool {
         "ticket", "loss-policy",
     ];
     let is_known_attribute =
-        |name| [&RESOURCE_NAMES[..], &ATTRIBUTE_NAMES, CONSTRAINT_SETTINGS].iter().any(|known| known.contains(&name));
+        |name| [&RESOURCE_REFERENCES[..], &ATTRIBUTE_NAMES, CONSTRAINT_SETTINGS].iter().any(|known| known.contains(&name));
     match element.name() {
         "rsc_location" | "rsc_colocation" | "rsc_order" | "rsc_ticket" | "resource_set" => {
             element.attributes().all(|(name, _)| is_known_attribute(name))

@@ -5,17 +5,11 @@ use pengine::cib::ElementRef;
 use pengine::cib::edit::is_resource;
 use pengine_control::Dampening;
 
-use super::denial::{Denial, require};
 use super::sender::Sender;
 use crate::core::base_name;
 use crate::core::change::is_promotable;
 use crate::core::known_nodes::configured_nodes;
-
-/// What names and values may have beside letters and digits. Nothing here is special between quotes, in a shell or in SQL. The agents of
-/// PostgreSQL and MySQL need `|` and the parentheses.
-pub(super) const PUNCTUATION: &str = "_-.,:/@=+#%~^|()[]";
-/// The longest delay for an attribute that other resources depend on. The health agents use 30 seconds.
-pub(super) const MAX_DELAY_S: u64 = 60;
+use crate::rejection::{Denial, MAX_DELAY_S, PUNCTUATION, require};
 
 /// The attributes with which the cluster controls a node.
 const SWITCHES: [&str; 7] =

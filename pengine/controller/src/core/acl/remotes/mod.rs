@@ -2,26 +2,25 @@
 //! on all nodes, and a remote node may be a container that anybody has broken into.
 
 mod attributes;
-mod denial;
 mod sender;
 mod shapes;
 #[cfg(test)]
 mod tests;
 
 use pengine::Cib;
-use pengine_control::{AgentRequest, Change, Lifetime, NodeChange, Refusal, ResourceChange, UtilizationOwner};
+use pengine_control::{AgentRequest, Change, Lifetime, NodeChange, ResourceChange, UtilizationOwner};
 
 use crate::core::calls::agents::matching_attributes;
 use crate::core::context::Context;
 use crate::core::document::{is_bookkeeping, is_status};
 use crate::core::{Ask, Call, Draft, Mode};
+use crate::rejection::{Denial, Rejection, require};
 use attributes::{check_attribute, check_property, check_sharing, check_utilization};
-use denial::{Denial, require};
 use sender::Sender;
 use shapes::Shapes;
 
 /// Fails if a remote node may not make a call. If it changes the configuration, [`check_draft`] also judges the result.
-pub(super) fn check_call(context: &Context, remote: &str, call: &Call) -> Result<(), Refusal> {
+pub(super) fn check_call(context: &Context, remote: &str, call: &Call) -> Result<(), Rejection> {
     let sender = Sender::new(context, remote);
     require(call.mode == Mode::Do, Denial::DryRun)
         .and_then(|()| check_ask(&sender, &call.what))
@@ -110,7 +109,12 @@ fn check_cleanup(sender: &Sender<'_>, resource: &str, node: Option<&str>) -> Res
 
 /// Fails if a remote node may not make the configuration of a draft. Apart from the elements that agents write, it must be the present
 /// one, including its root. `raises_version`: the request asks for a higher version than the next.
-pub(in crate::core) fn check_draft(context: &Context, remote: &str, draft: &Draft, raises_version: bool) -> Result<(), Refusal> {
+pub(in crate::core) fn check_draft(
+    context: &Context,
+    remote: &str,
+    draft: &Draft,
+    raises_version: bool,
+) -> Result<(), Rejection> {
     let (before, sender) = (context.document.cib(), Sender::new(context, remote));
     let rest = |cib: &Cib| {
         let shapes = Shapes::new(&sender, cib, [before, &draft.cib]);

@@ -61,12 +61,7 @@ fn related_ids<'c>(cib: &'c Cib, context: &ExplainContext<'_, '_>, resource: Res
         .chain(element.and_then(ElementRef::id))
         .collect();
     let constraints = cib.section("constraints").into_iter().flat_map(ElementRef::children);
-    let names = |at: ElementRef<'c>| {
-        let named = ["rsc", "with-rsc", "first", "then"].into_iter().filter_map(move |name| at.attr(name));
-        named.chain(at.id().filter(|_| at.name() == "resource_ref"))
-    };
-    let related =
-        constraints.into_iter().filter(|at| names(*at).chain(at.descendants().flat_map(names)).any(|name| own.contains(name)));
+    let related = constraints.filter(|at| crate::cib::names_in(*at).any(|name| own.contains(name)));
     let ids = related.flat_map(|at| at.descendants().chain([at])).filter_map(ElementRef::id);
     let ids: Vec<&str> = ids.collect();
     own.into_iter().chain(ids).collect()

@@ -34,6 +34,7 @@ pub enum PracticeError {
 #[derive(Debug)]
 pub struct PracticeCluster {
     controller: Controller,
+    local_node: String,
     agents: Agents,
     /// Running jobs by the time of their end, in milliseconds.
     running: BTreeMap<(u64, JobId), Job>,
@@ -79,6 +80,7 @@ impl PracticeCluster {
         };
         let mut cluster = Self {
             controller: Controller::with_socket(settings, cib, time(now))?,
+            local_node: name.to_owned(),
             agents: Agents::default(),
             running: BTreeMap::new(),
             online: members.iter().map(|(name, _)| (*name).to_owned()).collect(),
@@ -138,6 +140,11 @@ impl PracticeCluster {
         Ok(())
     }
 
+    /// The node in whose name the cluster answers.
+    pub(crate) fn local_node(&self) -> &str {
+        &self.local_node
+    }
+
     pub(crate) fn damage(&self) -> &Damage {
         &self.damage
     }
@@ -187,10 +194,17 @@ impl PracticeCluster {
     /// Ends the jobs whose time is over, and begins new ones.
     pub(crate) fn tick(&mut self, now: Now) {
         self.tell(now, Event::Tick);
+        // Agents set their attributes before they end.
+        let mut ended = Vec::new();
         while let Some(entry) = self.running.first_entry().filter(|entry| entry.key().0 <= now.monotonic_ms) {
             let job = entry.remove();
-            self.end(now, &job);
+            let outcome = agents::act(&mut self.agents, &self.damage, &job);
+            self.agents.update_attributes(&job).into_iter().for_each(|update| self.tell(now, update));
+            ended.push((job, outcome));
         }
+        ended.sort_by_key(|(_, outcome)| !matches!(outcome, Outcome::Failed(_)));
+        ended.into_iter().for_each(|(job, outcome)| self.end(now, &job, outcome));
+        self.agents.end_dampening(&self.controller).into_iter().for_each(|update| self.tell(now, update));
         let booted: Vec<_> = self.returning.iter().take_while(|(at, _)| *at <= now.monotonic_ms).cloned().collect();
         for boot in booted {
             self.returning.remove(&boot);
@@ -204,12 +218,8 @@ impl PracticeCluster {
         self.record_configuration();
     }
 
-    fn end(&mut self, now: Now, job: &Job) {
-        let outcome = agents::act(&mut self.agents, &self.damage, job);
+    fn end(&mut self, now: Now, job: &Job, outcome: Outcome) {
         let is_done = outcome == Outcome::Done;
-        for update in self.agents.update_attributes(job) {
-            self.tell(now, update);
-        }
         // The job is closed if its node was fenced meanwhile.
         let _ = self.controller.finish(time(now), job.id(), outcome);
         if let Work::Fence { node, .. } = job.work()
@@ -259,3 +269,6 @@ impl PracticeCluster {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;

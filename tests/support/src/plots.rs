@@ -10,7 +10,9 @@ pub const LARGE: usize = 9;
 /// A configuration, and the state that the cluster has before anything fails.
 #[derive(Debug)]
 pub struct Plot {
+    /// The configuration.
     pub text: String,
+    /// The names of its nodes.
     pub nodes: Vec<&'static str>,
     /// A node that has left in order.
     pub absent: Option<&'static str>,
@@ -25,6 +27,8 @@ struct Writer {
 }
 
 impl Plot {
+    /// The plot with this number.
+    #[must_use]
     pub fn of(seed: u64) -> Self {
         let mut chance = Rng::with_seed(seed);
         let count = if seed % 20 == 19 { LARGE } else { chance.usize(2..=4) };

@@ -1,12 +1,17 @@
 //! Why a request of a remote node is refused.
 
-use pengine_control::Refusal;
+use super::Rejection;
 
-use super::attributes::{MAX_DELAY_S, PUNCTUATION};
+/// What names and values may have beside letters and digits. Nothing here is special between quotes, in a shell or in SQL. The agents of
+/// PostgreSQL and MySQL need `|` and the parentheses.
+pub(crate) const PUNCTUATION: &str = "_-.,:/@=+#%~^|()[]";
+/// The longest delay for an attribute that other resources depend on. The health agents use 30 seconds.
+pub(crate) const MAX_DELAY_S: u64 = 60;
 
 /// What a remote node is not allowed to do.
-#[derive(Debug, thiserror::Error)]
-pub(super) enum Denial {
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[allow(missing_docs)]
+pub enum Denial {
     #[error("make dry runs")]
     DryRun,
     #[error("fence nodes, or confirm that they are off")]
@@ -47,20 +52,18 @@ pub(super) enum Denial {
     Configuration,
     /// Nobody could make the request.
     #[error(transparent)]
-    Malformed(Refusal),
+    Malformed(Rejection),
 }
 
 impl Denial {
-    pub(super) fn of(self, remote: &str) -> Refusal {
+    pub(crate) fn of(self, remote: &str) -> Rejection {
         match self {
             Self::Malformed(refusal) => refusal,
-            what => Refusal::Invalid {
-                reason: format!("the remote node {remote} is not allowed to {what}. Run the command on a cluster node"),
-            },
+            what => Rejection::DeniedToRemote(remote.to_owned(), Box::new(what)),
         }
     }
 }
 
-pub(super) fn require(is_allowed: bool, otherwise: Denial) -> Result<(), Denial> {
+pub(crate) fn require(is_allowed: bool, otherwise: Denial) -> Result<(), Denial> {
     if is_allowed { Ok(()) } else { Err(otherwise) }
 }

@@ -1,24 +1,24 @@
 //! Recovery is fast where that helps, pauses where it doesn't, and waits for nothing unrelated.
 
-use crate::world::World;
+use super::Alone;
 use pengine_control::{AgentRequest, Change, CibChange, Lifetime, ProblemKind, Reply, Request, ResourceChange};
 
 const WEB: &str = r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache">
     <operations><op id="web-m" name="monitor" interval="10s"/></operations>
   </primitive>"#;
 
-fn times(world: &World, what: &str) -> usize {
+fn times(world: &Alone, what: &str) -> usize {
     world.log().iter().filter(|entry| *entry == what).count()
 }
 
-fn repeated(world: &mut World) -> Vec<String> {
+fn repeated(world: &mut Alone) -> Vec<String> {
     let problems = world.health().problems;
     problems.into_iter().filter(|problem| problem.kind == ProblemKind::RepeatedActions).map(|problem| problem.subject).collect()
 }
 
 #[test]
 fn a_service_that_fails_after_each_start_is_restarted_with_growing_pauses() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.run_for(5_000);
     world.forget_log();
     world.fail("web", "monitor", 1, "no answer on port 80");
@@ -39,7 +39,7 @@ fn a_service_that_fails_after_each_start_is_restarted_with_growing_pauses() {
 
 #[test]
 fn the_first_failures_are_recovered_from_at_once() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.run_for(5_000);
     for _ in 0..5 {
         world.kill("web");
@@ -50,7 +50,7 @@ fn the_first_failures_are_recovered_from_at_once() {
 
 #[test]
 fn the_daemon_ends_though_a_service_fails_after_each_start() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.run_for(5_000);
     world.fail("web", "monitor", 1, "no answer on port 80");
     world.run_for(100_000);
@@ -66,7 +66,7 @@ fn a_slow_start_does_not_keep_others_from_recovery() {
         <operations><op id="db-start" name="start" interval="0" timeout="300s"/></operations>
       </primitive>
       <primitive id="app" class="ocf" provider="heartbeat" type="tomcat"/>"#;
-    let mut world = World::new(&format!("{WEB}{slow}"), "");
+    let mut world = Alone::new(&format!("{WEB}{slow}"), "");
     let order = r#"<rsc_order id="db-first" first="db" then="app"/>"#;
     world.hang("db", "start");
     world.restart(|cib| cib.replace("<constraints/>", &format!("<constraints>{order}</constraints>")));
@@ -81,7 +81,7 @@ fn a_slow_start_does_not_keep_others_from_recovery() {
 
 #[test]
 fn replacing_a_missing_agent_needs_no_cleanup() {
-    let mut world = World::new(&WEB.replace("apache", "apach"), "");
+    let mut world = Alone::new(&WEB.replace("apache", "apach"), "");
     world.fail("web", "monitor", 5, "not installed");
     world.run_for(5_000);
     world.mend("web");
@@ -108,12 +108,12 @@ fn score(value: &str) -> AgentRequest {
 }
 
 /// A promotable database whose agent sets its promotion score during the start.
-fn database(operations: &str) -> World {
+fn database(operations: &str) -> Alone {
     database_with(operations, "", "")
 }
 
 /// The same with other resources and options.
-fn database_with(operations: &str, others: &str, options: &str) -> World {
+fn database_with(operations: &str, others: &str, options: &str) -> Alone {
     let database = format!(
         r#"<clone id="databases">
              <meta_attributes id="databases-meta">
@@ -122,7 +122,7 @@ fn database_with(operations: &str, others: &str, options: &str) -> World {
              <primitive id="db" class="ocf" provider="heartbeat" type="pgsql"><operations>{operations}</operations></primitive>
            </clone>"#
     );
-    let mut world = World::new(&format!("{others}{database}"), options);
+    let mut world = Alone::new(&format!("{others}{database}"), options);
     while !world.calls().any(|call| call.resource == "db" && call.action == "start") {
         world.run_for(1);
     }
@@ -212,4 +212,24 @@ fn a_promoted_instance_is_not_watched_while_it_is_demoted() {
     world.run_for(5_000);
     assert_eq!(world.log().last().unwrap(), "db stop");
     assert_eq!(world.status().failures, []);
+}
+
+#[test]
+fn the_saved_inputs_show_how_a_recovery_has_ended() {
+    let web = r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache">
+                   <operations><op id="web-monitor" name="monitor" interval="10s"/></operations></primitive>"#;
+    let mut world = Alone::new(web, "");
+    world.settle();
+    world.kill("web");
+    let mut inputs = Vec::new();
+    world.world.run_while(30_000, |world| {
+        let new = world.daemon(1).unwrap().inputs.iter().map(|input| input.xml());
+        inputs.extend(new.filter(|text| Some(text) != inputs.last()).collect::<Vec<_>>());
+        true
+    });
+    let settings = pengine::Settings { now: world.world.epoch_s(), ..pengine::Settings::default() };
+    let moment = |text: &String| pengine::history::Moment::of(&pengine::Cib::parse(text.clone()).unwrap(), &settings);
+    let timeline = pengine::history::Timeline::of(inputs.iter().map(|text| (String::new(), moment(text))));
+    let line = timeline.decision(0, |at| inputs.get(at).cloned()).unwrap().to_line();
+    assert!(line.contains("ecover web") && !line.contains("unknown"), "{line}");
 }

@@ -2,10 +2,10 @@
 
 use std::fs;
 
-use crate::world::World;
+use super::Alone;
+use crate::core::ClusterOption;
 use pengine::cib::{UNHEEDED_OPTIONS, option_names};
 use pengine_control::{Change, ProblemKind, Refusal, Reply, Request, TicketChange};
-use pengined::core::ClusterOption;
 
 /// Where options are described.
 const CHAPTER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/behaviour/01-cib-input.md");
@@ -26,7 +26,7 @@ fn option(name: &str, value: &str) -> String {
     format!(r#"<nvpair id="options-{name}" name="{name}" value="{value}"/>"#)
 }
 
-fn change(world: &mut World, ticket: &str, change: TicketChange) -> Reply {
+fn change(world: &mut Alone, ticket: &str, change: TicketChange) -> Reply {
     let reply = world.ask(Request::Change { change: Change::Ticket { ticket: ticket.to_owned(), change }, dry_run: false });
     world.settle();
     reply
@@ -34,7 +34,7 @@ fn change(world: &mut World, ticket: &str, change: TicketChange) -> Reply {
 
 #[test]
 fn a_service_runs_while_its_ticket_is_granted() {
-    let mut world = World::new(&primitive("web"), "");
+    let mut world = Alone::new(&primitive("web"), "");
     world.restart(|saved| {
         let needs = r#"<constraints><rsc_ticket id="needs" rsc="web" ticket="site" loss-policy="stop"/></constraints>"#;
         saved.replace("<constraints/>", needs)
@@ -62,7 +62,7 @@ fn a_service_runs_while_its_ticket_is_granted() {
 
 #[test]
 fn changes_of_tickets_that_make_no_sense_are_refused() {
-    let mut world = World::new("", "");
+    let mut world = Alone::new("", "");
     world.settle();
     for (ticket, what) in [
         ("site", TicketChange::set("granted", "maybe")),
@@ -77,7 +77,7 @@ fn changes_of_tickets_that_make_no_sense_are_refused() {
 /// NODE-34: after an interruption the cluster waits for `transition-delay`.
 #[test]
 fn transition_delay_postpones_recovery() {
-    let mut world = World::new(&primitive("web"), &option("transition-delay", "30s"));
+    let mut world = Alone::new(&primitive("web"), &option("transition-delay", "30s"));
     world.settle();
     world.run_for(60_000);
     assert_eq!(world.active(), ["web"]);
@@ -91,7 +91,7 @@ fn transition_delay_postpones_recovery() {
 /// NODE-11: after `shutdown-escalation` the daemon ends anyway.
 #[test]
 fn shutdown_escalation_limits_a_failing_shutdown() {
-    let mut world = World::new(&primitive("web"), &option("shutdown-escalation", "5min"));
+    let mut world = Alone::new(&primitive("web"), &option("shutdown-escalation", "5min"));
     world.settle();
     world.hang("web", "stop");
     world.stop(false);
@@ -104,7 +104,7 @@ fn shutdown_escalation_limits_a_failing_shutdown() {
 #[test]
 fn a_node_does_as_much_at_once_as_is_configured() {
     let services: String = (0..6).map(|number| primitive(&format!("s{number}"))).collect();
-    let mut world = World::new(&services, &option("node-action-limit", "2"));
+    let mut world = Alone::new(&services, &option("node-action-limit", "2"));
     let mut most = 0;
     for _ in 0..500 {
         most = most.max(world.calls().filter(|call| call.interval_ms == 0).count());
@@ -116,7 +116,7 @@ fn a_node_does_as_much_at_once_as_is_configured() {
 
 #[test]
 fn options_without_effect_are_named() {
-    let mut world = World::new(&primitive("web"), &(option("election-timeout", "5min") + &option("cluster-delay", "50s")));
+    let mut world = Alone::new(&primitive("web"), &(option("election-timeout", "5min") + &option("cluster-delay", "50s")));
     world.settle();
     let health = world.health();
     let notes: Vec<_> = health.problems.iter().map(|problem| (problem.kind, problem.subject.as_str())).collect();

@@ -1,11 +1,11 @@
 //! The core with simulated agents: its reactions to events, without processes, files or clocks.
 
-use crate::world::World;
+use super::Alone;
+use crate::core::{Agent, AgentAction, AgentClass, AgentMetadata, AgentParameter};
+use crate::node::NodeEvent;
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, CibChange, Dampening, Lifetime, NodeChange, Reply, Request, ResourceChange,
 };
-use pengined::core::{Agent, AgentAction, AgentClass, AgentMetadata, AgentParameter};
-use pengined::node::NodeEvent;
 
 /// A group of an address and a web server.
 const WEB: &str = r#"
@@ -24,18 +24,18 @@ fn resource(id: &str, change: ResourceChange) -> Request {
 
 #[test]
 fn services_are_found_stopped_and_started_in_order() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     assert_eq!(world.log(), ["ip monitor", "web monitor", "ip start", "ip monitor", "web start", "web monitor"]);
     assert_eq!(world.active(), ["ip", "web"]);
     let status = world.status();
     assert_eq!(status.transition.state.as_str(), "idle");
-    assert!(status.resources.iter().all(|resource| resource.role == "Started" && resource.node.as_deref() == Some("alice")));
+    assert!(status.resources.iter().all(|resource| resource.role == "Started" && resource.node.as_deref() == Some("n1")));
 }
 
 #[test]
 fn active_services_are_not_started_again() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.activate("ip");
     world.activate("web");
     world.settle();
@@ -44,7 +44,7 @@ fn active_services_are_not_started_again() {
 
 #[test]
 fn a_service_that_dies_is_recovered() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.forget_log();
     world.kill("web");
@@ -61,7 +61,7 @@ fn a_service_that_dies_is_recovered() {
 
 #[test]
 fn a_service_that_can_not_start_stays_stopped_with_its_reason() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.fail("web", "start", 1, "no such document root");
     world.settle();
     assert_eq!(world.active(), ["ip"]);
@@ -78,13 +78,13 @@ fn a_service_that_can_not_start_stays_stopped_with_its_reason() {
 /// NODE-32: a result that is missing after the timeout and `cluster-delay` counts as a timeout.
 #[test]
 fn a_missing_result_counts_as_timed_out() {
-    let mut world = World::new(WEB, r#"<nvpair id="delay" name="cluster-delay" value="30s"/>"#);
+    let mut world = Alone::new(WEB, r#"<nvpair id="delay" name="cluster-delay" value="30s"/>"#);
     world.lose_word("web", "start");
     world.run_for(49_000);
     assert!(world.status().failures.is_empty(), "20 s for the agent and 30 s for the word of it");
     world.settle();
     let failure = &world.status().failures[0];
-    assert_eq!((failure.resource.as_str(), failure.reason.as_str()), ("web", "alice did not return a result in time"));
+    assert_eq!((failure.resource.as_str(), failure.reason.as_str()), ("web", "n1 did not return a result in time"));
     assert_eq!(world.active(), ["ip"]);
     assert!(world.log().ends_with(&["web stop".to_owned()]), "nobody knows how far it came: {:?}", world.log());
     world.mend("web");
@@ -95,7 +95,7 @@ fn a_missing_result_counts_as_timed_out() {
 
 #[test]
 fn stopping_and_starting_by_hand_is_saved_before_it_is_done() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     let reply = world.ask(resource("site", ResourceChange::Stop));
     let Reply::Changed { version } = reply else { panic!("{reply:?}") };
@@ -111,7 +111,7 @@ fn stopping_and_starting_by_hand_is_saved_before_it_is_done() {
 
 #[test]
 fn a_restart_includes_dependent_resources_once() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.forget_log();
     world.ask(resource("ip", ResourceChange::Restart));
@@ -138,8 +138,8 @@ fn facts(standard: &str, reload: &str) -> AgentMetadata {
 }
 
 /// A web server with this agent, and the actions after a change of its parameters.
-fn with_facts(facts: AgentMetadata) -> (World, impl FnMut(&mut World, &str, &str) -> Vec<String>) {
-    let mut world = World::new(
+fn with_facts(facts: AgentMetadata) -> (Alone, impl FnMut(&mut Alone, &str, &str) -> Vec<String>) {
+    let mut world = Alone::new(
         r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache"><instance_attributes id="web-parameters">
              <nvpair id="web-port" name="port" value="80"/><nvpair id="web-level" name="level" value="1"/>
            </instance_attributes></primitive>"#,
@@ -199,7 +199,7 @@ fn a_reload_of_the_services_own_files_takes_no_parameters() {
 
 #[test]
 fn a_degraded_service_is_left_alone_and_its_reason_told() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.forget_log();
     world.fail("web", "monitor", 190, "a disk is about to fail");
@@ -212,16 +212,16 @@ fn a_degraded_service_is_left_alone_and_its_reason_told() {
     assert_eq!(failure.reason, "a disk is about to fail");
     let health = world.health();
     let [problem] = health.problems.as_slice() else { panic!("{health:?}") };
-    assert_eq!(problem.text, "web runs on alice, but its agent reports that it is degraded and might fail soon");
+    assert_eq!(problem.text, "web runs on n1, but its agent reports that it is degraded and might fail soon");
     assert_eq!((problem.cause.as_str(), problem.remedy.as_str()), ("a disk is about to fail", ""));
 }
 
 /// A web server that died once, and was started again.
-fn after_a_failure(attributes: &str) -> World {
+fn after_a_failure(attributes: &str) -> Alone {
     let operations = r#"<operations><op id="web-monitor" name="monitor" interval="10s"/></operations>"#;
     let web =
         format!(r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache">{attributes}{operations}</primitive>"#);
-    let mut world = World::new(&web, "");
+    let mut world = Alone::new(&web, "");
     world.settle();
     world.kill("web");
     world.run_for(30_000);
@@ -230,7 +230,7 @@ fn after_a_failure(attributes: &str) -> World {
     world
 }
 
-fn assert_forgotten(world: &mut World) {
+fn assert_forgotten(world: &mut Alone) {
     let status = world.status();
     assert!(status.failures.is_empty(), "{:?}", status.failures);
     assert_eq!(status.transition.total, 0, "nothing is left to do");
@@ -265,7 +265,7 @@ fn an_expired_failure_lets_a_service_start_again() {
         r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache">{attributes}
              <operations><op id="web-monitor" name="monitor" interval="2s"/></operations></primitive>"#
     );
-    let mut world = World::new(&web, "");
+    let mut world = Alone::new(&web, "");
     world.settle();
     world.kill("web");
     world.run_for(35_000);
@@ -276,9 +276,9 @@ fn an_expired_failure_lets_a_service_start_again() {
 
 #[test]
 fn a_change_can_be_tried() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
-    let node = Change::Node { node: "alice".to_owned(), change: NodeChange::Standby { on: true } };
+    let node = Change::Node { node: "n1".to_owned(), change: NodeChange::Standby { on: true } };
     let reply = world.ask(Request::Change { change: node, dry_run: true });
     let Reply::Plan { text } = reply else { panic!("{reply:?}") };
     assert!(text.contains("Stop       web"), "{text}");
@@ -290,7 +290,7 @@ fn a_change_can_be_tried() {
     let cleanup = Change::Resource { resource: "web".to_owned(), change: ResourceChange::Cleanup { node: None } };
     let reply = world.ask(Request::Change { change: cleanup, dry_run: true });
     let Reply::Plan { text } = reply else { panic!("{reply:?}") };
-    assert!(!text.contains("Start ") && text.contains("Started alice"), "{text}");
+    assert!(!text.contains("Start ") && text.contains("Started n1"), "{text}");
     world.forget_log();
     world.settle();
     assert!(world.log().iter().all(|line| line.ends_with("monitor")), "{:?}", world.log());
@@ -298,7 +298,7 @@ fn a_change_can_be_tried() {
 
 #[test]
 fn a_tried_cleanup_finds_a_service_whose_stop_failed() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.fail("web", "stop", 1, "still busy");
     world.ask(resource("web", ResourceChange::Stop));
@@ -311,7 +311,7 @@ fn a_tried_cleanup_finds_a_service_whose_stop_failed() {
 
 #[test]
 fn a_change_that_cannot_be_saved_is_not_made() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.break_disk();
     let reply = world.ask(resource("site", ResourceChange::Stop));
@@ -322,11 +322,11 @@ fn a_change_that_cannot_be_saved_is_not_made() {
 
 #[test]
 fn a_stale_change_is_refused() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     let base = Some(world.status().version);
     world.ask(resource("web", ResourceChange::Unmanage));
-    let xml = r#"<create parent="constraints"><rsc_location id="l" rsc="web" node="alice" score="5"/></create>"#.to_owned();
+    let xml = r#"<create parent="constraints"><rsc_location id="l" rsc="web" node="n1" score="5"/></create>"#.to_owned();
     let patch = |base| Request::Change {
         change: Change::Cib(pengine_control::CibChange::Patch { xml: xml.clone(), base }),
         dry_run: false,
@@ -338,12 +338,12 @@ fn a_stale_change_is_refused() {
 
 #[test]
 fn the_daemon_ends_in_order_or_leaves_everything() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.stop(false);
     world.settle();
     assert!(world.active().is_empty() && world.has_exited());
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.stop(true);
     assert!(world.has_exited());
@@ -354,13 +354,13 @@ fn the_daemon_ends_in_order_or_leaves_everything() {
 #[test]
 fn the_daemon_names_what_it_could_not_stop() {
     for (change, expected) in [(ResourceChange::Unmanage, Some("ip, web")), (ResourceChange::Manage, None)] {
-        let mut world = World::new(WEB, "");
+        let mut world = Alone::new(WEB, "");
         world.settle();
         world.ask(resource("site", change));
         world.stop(false);
         world.settle();
         assert!(world.has_exited());
-        assert_eq!(world.warnings.iter().find_map(|text| Some(text.split_once("unmanaged resources: ")?.1)), expected);
+        assert_eq!(world.warnings().find_map(|text| Some(text.split_once("unmanaged resources: ")?.1)), expected);
     }
 }
 
@@ -368,7 +368,7 @@ fn the_daemon_names_what_it_could_not_stop() {
 fn a_damped_attribute_counts_after_a_while() {
     let rule = r#"<rsc_location id="l" rsc="site"><rule id="r" score="-INFINITY">
         <expression id="e" attribute="ping" operation="eq" value="0"/></rule></rsc_location>"#;
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     let xml = format!(r#"<create parent="constraints">{rule}</create>"#);
     world.ask(Request::Change { change: Change::Cib(CibChange::Patch { xml, base: None }), dry_run: false });
@@ -382,7 +382,7 @@ fn a_damped_attribute_counts_after_a_while() {
             dampening: Some(Dampening { delay_ms: 20_000, anew: false }),
         })
     };
-    let known = |world: &mut World| {
+    let known = |world: &mut Alone| {
         let request = AgentRequest::GetAttribute { name: "ping".to_owned(), node: None, lifetime: None };
         match world.ask(Request::Agent(request)) {
             Reply::Agent(AgentAnswer::Values { values }) => values[0].value.clone(),
@@ -405,7 +405,7 @@ fn a_damped_attribute_counts_after_a_while() {
 
 #[test]
 fn running_agents_finish_before_the_daemon_exits() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.ask(resource("site", ResourceChange::Restart));
     while world.log().last().is_none_or(|line| line != "web stop") {
@@ -423,9 +423,9 @@ fn running_agents_finish_before_the_daemon_exits() {
 fn a_monitor_may_begin_later() {
     let service = r#"<primitive id="db" class="ocf" provider="heartbeat" type="pgsql"><operations>
         <op id="db-m" name="monitor" interval="10s" start-delay="2m"/></operations></primitive>"#;
-    let mut world = World::new(&format!("{service}{WEB}"), "");
+    let mut world = Alone::new(&format!("{service}{WEB}"), "");
     world.settle();
-    let monitors = |world: &World| world.log().iter().filter(|line| *line == "db monitor").count() - 1;
+    let monitors = |world: &Alone| world.log().iter().filter(|line| *line == "db monitor").count() - 1;
     world.run_for(60_000);
     // Decisions in between don't delay it any further.
     world.ask(resource("site", ResourceChange::Restart));
@@ -443,7 +443,7 @@ fn a_monitor_may_begin_later() {
 fn a_monitor_that_is_removed_before_it_began_never_begins() {
     let service = r#"<primitive id="db" class="ocf" provider="heartbeat" type="pgsql"><operations>
         <op id="db-m" name="monitor" interval="10s" start-delay="2m"/></operations></primitive>"#;
-    let mut world = World::new(service, "");
+    let mut world = Alone::new(service, "");
     world.settle();
     let xml = r#"<delete><op id="db-m"/></delete>"#.to_owned();
     world.ask(Request::Change { change: Change::Cib(CibChange::Patch { xml, base: None }), dry_run: false });
@@ -454,7 +454,7 @@ fn a_monitor_that_is_removed_before_it_began_never_begins() {
 
 #[test]
 fn a_late_agent_counts_as_failed() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.hang("web", "start");
     world.settle();
     assert_eq!(world.active(), ["ip"]);
@@ -464,11 +464,11 @@ fn a_late_agent_counts_as_failed() {
 #[test]
 fn a_ban_of_a_clone_covers_its_instances_and_repeats_nothing() {
     let clone = r#"<clone id="all"><primitive id="mount" class="ocf" provider="heartbeat" type="Filesystem"/></clone>"#;
-    let mut world = World::new(clone, "");
+    let mut world = Alone::new(clone, "");
     world.settle();
     assert_eq!(world.active(), ["mount"]);
     world.ask(resource("mount", ResourceChange::Ban { node: None }));
-    assert!(world.saved().contains(r#"id="cli-ban-all-on-alice" rsc="all""#), "{}", world.saved());
+    assert!(world.saved().contains(r#"id="cli-ban-all-on-n1" rsc="all""#), "{}", world.saved());
     world.settle();
     assert!(world.active().is_empty());
     let before = world.status().version;
@@ -481,7 +481,7 @@ fn a_ban_of_a_clone_covers_its_instances_and_repeats_nothing() {
 
 #[test]
 fn another_document_says_nothing_of_who_is_there() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     let xml = format!(
         r#"<cib validate-with="pacemaker-4.0"><configuration>
@@ -493,7 +493,7 @@ fn another_document_says_nothing_of_who_is_there() {
     );
     world.forget_log();
     world.ask(Request::Change { change: Change::Cib(pengine_control::CibChange::Replace { xml, base: None }), dry_run: false });
-    assert!(world.saved().contains(r#"uname="alice""#), "{}", world.saved());
+    assert!(world.saved().contains(r#"uname="n1""#), "{}", world.saved());
     world.settle();
     assert_eq!(world.active(), ["ip", "new", "web"]);
     assert!(world.status().have_quorum);
@@ -502,15 +502,15 @@ fn another_document_says_nothing_of_who_is_there() {
 
 #[test]
 fn no_other_node_gets_the_id_of_this_one() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
-    let xml = world.saved().replace(r#"uname="alice""#, r#"uname="bob""#);
+    let xml = world.saved().replace(r#"uname="n1""#, r#"uname="bob""#);
     assert!(xml.contains(r#"<node id="1" uname="bob"/>"#));
     let replaced = Change::Cib(CibChange::Replace { xml, base: None });
     assert!(matches!(world.ask(Request::Change { change: replaced, dry_run: false }), Reply::Changed { .. }));
     let transitions = world.status().transition.number;
     world.run_for(600_000);
-    assert!([r#"<node id="1" uname="alice"/>"#, r#"<node id="2" uname="bob"/>"#].iter().all(|node| world.saved().contains(node)));
+    assert!([r#"<node id="1" uname="n1"/>"#, r#"<node id="2" uname="bob"/>"#].iter().all(|node| world.saved().contains(node)));
     assert!(world.status().transition.number <= transitions + 2, "it never rests");
     assert_eq!(world.active(), ["ip", "web"]);
 }

@@ -1,30 +1,30 @@
 //! Problems in the status, and whether the command that comes with each of them helps.
 
-use crate::world::World;
+use super::Alone;
 use pengine_control::{AgentRequest, Change, CibChange, Problem, ProblemKind, Reply, Request, ResourceChange};
 
 const WEB: &str = r#"<primitive id="web" class="ocf" provider="heartbeat" type="apache">
       <operations><op id="web-monitor" name="monitor" interval="10s"/></operations>
     </primitive>"#;
 
-fn problems(world: &mut World) -> Vec<Problem> {
+fn problems(world: &mut Alone) -> Vec<Problem> {
     world.health().problems
 }
 
-fn only_problem(world: &mut World) -> Problem {
+fn only_problem(world: &mut Alone) -> Problem {
     let mut problems = problems(world);
     assert_eq!(problems.len(), 1, "{problems:#?}");
     problems.remove(0)
 }
 
-fn patch(world: &mut World, xml: &str) {
+fn patch(world: &mut Alone, xml: &str) {
     let change = Change::Cib(CibChange::Patch { xml: xml.to_owned(), base: None });
     let reply = world.ask(Request::Change { change, dry_run: false });
     assert!(matches!(reply, Reply::Changed { .. }), "{xml}: {reply:?}");
 }
 
 /// Runs the command that comes with a problem.
-fn carry_out(world: &mut World, command: &str) {
+fn carry_out(world: &mut Alone, command: &str) {
     if let Some((name, value)) = command.strip_prefix("pengine property ").and_then(|option| option.split_once('=')) {
         let option = AgentRequest::SetOption { name: name.to_owned(), value: Some(value.to_owned()), set: None };
         return assert!(matches!(world.ask(Request::Agent(option)), Reply::Agent(_)));
@@ -41,7 +41,7 @@ fn carry_out(world: &mut World, command: &str) {
 
 #[test]
 fn all_is_well_where_all_is_well() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     assert_eq!(problems(&mut world), []);
 }
@@ -53,7 +53,7 @@ fn without_a_fence_device_nothing_starts_and_it_is_told() {
         r#"<delete><nvpair id="fencing"/></delete>"#,
         r#"<delete><cluster_property_set id="options"/></delete>"#,
     ] {
-        let mut world = World::new(WEB, "");
+        let mut world = Alone::new(WEB, "");
         patch(&mut world, switch);
         world.settle();
         assert!(world.active().is_empty());
@@ -68,7 +68,7 @@ fn without_a_fence_device_nothing_starts_and_it_is_told() {
 #[test]
 fn a_failed_start_is_told_with_the_words_of_the_agent() {
     for (status, kind) in [(1, ProblemKind::FailedResource), (5, ProblemKind::NotInstalled)] {
-        let mut world = World::new(WEB, "");
+        let mut world = Alone::new(WEB, "");
         world.fail("web", "start", status, "couldn't find command: apache2");
         world.settle();
         let problem = only_problem(&mut world);
@@ -83,7 +83,7 @@ fn a_failed_start_is_told_with_the_words_of_the_agent() {
 
 #[test]
 fn an_agent_that_is_not_there_is_told() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.fail("web", "monitor", 5, "no such agent");
     world.settle();
     let problem = only_problem(&mut world);
@@ -96,7 +96,7 @@ fn an_agent_that_is_not_there_is_told() {
 
 #[test]
 fn a_service_that_cannot_be_stopped_is_blocked() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.fail("web", "stop", 1, "the device is busy");
     let stop = Change::Resource { resource: "web".to_owned(), change: ResourceChange::Stop };
@@ -113,7 +113,7 @@ fn a_service_that_cannot_be_stopped_is_blocked() {
 
 #[test]
 fn status_shows_a_recovered_service_until_cleanup() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.kill("web");
     world.run_for(30_000);
@@ -127,7 +127,7 @@ fn status_shows_a_recovered_service_until_cleanup() {
 
 #[test]
 fn a_node_that_was_never_there_is_told() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     patch(&mut world, r#"<create parent="nodes"><node id="7" uname="ghost"/></create>"#);
     world.settle();
@@ -141,7 +141,7 @@ fn a_node_that_was_never_there_is_told() {
 /// A ban stops a service without any failure.
 #[test]
 fn a_service_without_a_node_is_told() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     let change = |change| Change::Resource { resource: "web".to_owned(), change };
     world.ask(Request::Change { change: change(ResourceChange::Ban { node: None }), dry_run: false });
@@ -164,7 +164,7 @@ fn a_service_that_fits_nowhere_is_told() {
         "<operations>",
         r#"<utilization id="web-needs"><nvpair id="web-memory" name="memory" value="9"/></utilization><operations>"#,
     );
-    let mut world = World::new(&big, r#"<nvpair id="strategy" name="placement-strategy" value="utilization"/>"#);
+    let mut world = Alone::new(&big, r#"<nvpair id="strategy" name="placement-strategy" value="utilization"/>"#);
     world.settle();
     let problem = only_problem(&mut world);
     assert_eq!((problem.kind, problem.subject.as_str()), (ProblemKind::StoppedResource, "web"));

@@ -1,11 +1,11 @@
 //! The effects of administrators' changes on the parts of a resource, and what a dry run shows.
 
-use crate::world::World;
+use super::Alone;
+use crate::core::{Author, RequestId, RequestSource};
+use crate::node::NodeEvent;
 use pengine_control::{Change, CibChange, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange, TicketChange, Version};
 use pengine_controller::compat::RequestDetails;
 use pengine_controller::core::OnStuckRemoval;
-use pengined::core::{Author, RequestId, RequestSource};
-use pengined::node::NodeEvent;
 
 fn primitive(id: &str, role: Option<&str>) -> String {
     let role = role.map(|role| {
@@ -14,7 +14,7 @@ fn primitive(id: &str, role: Option<&str>) -> String {
     format!(r#"<primitive id="{id}" class="ocf" provider="heartbeat" type="Dummy">{}</primitive>"#, role.unwrap_or_default())
 }
 
-fn change(world: &mut World, resource: &str, change: ResourceChange) {
+fn change(world: &mut Alone, resource: &str, change: ResourceChange) {
     let change = Change::Resource { resource: resource.to_owned(), change };
     let reply = world.ask(Request::Change { change, dry_run: false });
     assert!(matches!(reply, Reply::Changed { .. }), "{reply:?}");
@@ -24,7 +24,7 @@ fn change(world: &mut World, resource: &str, change: ResourceChange) {
 #[test]
 fn a_group_stops_and_starts_with_all_members() {
     let members = [primitive("ip", Some("Started")), primitive("web", None), primitive("log", Some("Stopped"))].concat();
-    let mut world = World::new(&format!(r#"<group id="site">{members}</group>"#), "");
+    let mut world = Alone::new(&format!(r#"<group id="site">{members}</group>"#), "");
     world.settle();
     assert_eq!(world.active(), ["ip", "web"]);
     change(&mut world, "site", ResourceChange::Stop);
@@ -36,7 +36,7 @@ fn a_group_stops_and_starts_with_all_members() {
 #[test]
 fn a_group_decides_whether_its_members_are_managed() {
     for (unmanaged, managed, expected) in [("web", "site", true), ("site", "web", false)] {
-        let mut world = World::new(&format!(r#"<group id="site">{}</group>"#, primitive("web", None)), "");
+        let mut world = Alone::new(&format!(r#"<group id="site">{}</group>"#, primitive("web", None)), "");
         world.settle();
         change(&mut world, unmanaged, ResourceChange::Unmanage);
         assert!(!world.status().resources[0].managed);
@@ -47,7 +47,7 @@ fn a_group_decides_whether_its_members_are_managed() {
 
 #[test]
 fn clearing_a_group_removes_the_bans_of_its_members() {
-    let mut world = World::new(&format!(r#"<group id="site">{}</group>{}"#, primitive("web", None), primitive("db", None)), "");
+    let mut world = Alone::new(&format!(r#"<group id="site">{}</group>{}"#, primitive("web", None), primitive("db", None)), "");
     world.settle();
     change(&mut world, "web", ResourceChange::Ban { node: None });
     change(&mut world, "db", ResourceChange::Ban { node: None });
@@ -57,7 +57,7 @@ fn clearing_a_group_removes_the_bans_of_its_members() {
 
 #[test]
 fn a_clone_stops_with_its_resource() {
-    let mut world = World::new(&format!(r#"<clone id="all">{}</clone>"#, primitive("ping", Some("Started"))), "");
+    let mut world = Alone::new(&format!(r#"<clone id="all">{}</clone>"#, primitive("ping", Some("Started"))), "");
     world.settle();
     assert_eq!(world.active(), ["ping"]);
     change(&mut world, "all", ResourceChange::Stop);
@@ -66,7 +66,7 @@ fn a_clone_stops_with_its_resource() {
 
 #[test]
 fn a_resource_starts_though_resources_are_stopped_by_default() {
-    let mut world = World::new(&(primitive("web", None) + &primitive("mail", None)), "");
+    let mut world = Alone::new(&(primitive("web", None) + &primitive("mail", None)), "");
     let xml = r#"<create parent="rsc_defaults"><meta_attributes id="defaults">
         <nvpair id="default-role" name="target-role" value="Stopped"/></meta_attributes></create>"#;
     let patch = Change::Cib(CibChange::Patch { xml: xml.to_owned(), base: None });
@@ -79,7 +79,7 @@ fn a_resource_starts_though_resources_are_stopped_by_default() {
 
 #[test]
 fn a_trial_of_another_configuration_uses_the_present_state() {
-    let mut world = World::new(&primitive("web", None), "");
+    let mut world = Alone::new(&primitive("web", None), "");
     world.settle();
     let Reply::Cib { xml, version } = world.ask(Request::Cib { section: None }) else { panic!("no document") };
     let xml = xml.replace("</resources>", &(primitive("mail", None) + "</resources>"));
@@ -105,8 +105,8 @@ fn patch(xml: &str) -> Change {
     Change::Cib(CibChange::Patch { xml: xml.to_owned(), base: None })
 }
 
-fn on_alice(change: NodeChange) -> Change {
-    Change::Node { node: "alice".to_owned(), change }
+fn on_n1(change: NodeChange) -> Change {
+    Change::Node { node: "n1".to_owned(), change }
 }
 
 fn several(changes: Vec<Change>, base: Option<Version>) -> Change {
@@ -119,7 +119,7 @@ fn create(resource: &str) -> Change {
 
 #[test]
 fn several_changes_are_made_as_one() {
-    let mut world = World::new(&primitive("web", None), "");
+    let mut world = Alone::new(&primitive("web", None), "");
     world.settle();
     let before = world.status().version;
     // The second change needs the first one.
@@ -144,7 +144,7 @@ fn several_changes_are_made_as_one() {
 
 #[test]
 fn a_list_with_a_wrong_change_changes_nothing() {
-    let mut world = World::new(&primitive("web", None), "");
+    let mut world = Alone::new(&primitive("web", None), "");
     world.settle();
     let before = world.status().version;
     let restart = Change::Resource { resource: "web".to_owned(), change: ResourceChange::Restart };
@@ -152,7 +152,7 @@ fn a_list_with_a_wrong_change_changes_nothing() {
     let (name, value) = ("rack".to_owned(), Some("7".to_owned()));
     let attribute = NodeChange::Attribute { name, value, lifetime: Lifetime::Reboot };
     let ticket = Change::Ticket { ticket: "t".to_owned(), change: TicketChange::Forget };
-    let of_state = [restart, cleanup, ticket, on_alice(attribute), on_alice(NodeChange::Fence), on_alice(NodeChange::ConfirmOff)];
+    let of_state = [restart, cleanup, ticket, on_n1(attribute), on_n1(NodeChange::Fence), on_n1(NodeChange::ConfirmOff)];
     let mut lists: Vec<(Vec<Change>, &str)> =
         of_state.into_iter().map(|change| (vec![stop("web"), change], "only changes of the configuration")).collect();
     lists.push((Vec::new(), "the list of changes is empty"));
@@ -178,11 +178,11 @@ fn a_list_with_a_wrong_change_changes_nothing() {
 
 #[test]
 fn the_outcome_of_changes_has_their_configuration_and_state() {
-    let mut world = World::new(&primitive("web", None), "");
+    let mut world = Alone::new(&primitive("web", None), "");
     world.settle();
     let Reply::Cib { xml: before, version } = world.ask(Request::Cib { section: None }) else { panic!("no document") };
     let (name, value) = ("rack".to_owned(), Some("seven".to_owned()));
-    let attribute = on_alice(NodeChange::Attribute { name, value, lifetime: Lifetime::Reboot });
+    let attribute = on_n1(NodeChange::Attribute { name, value, lifetime: Lifetime::Reboot });
     let ticket = Change::Ticket { ticket: "site".to_owned(), change: TicketChange::set("granted", true) };
     // The restart needs the resource of the first change.
     let restart = Change::Resource { resource: "mail".to_owned(), change: ResourceChange::Restart };
@@ -203,23 +203,24 @@ fn the_outcome_of_changes_has_their_configuration_and_state() {
 
 #[test]
 fn the_configuration_says_who_changed_it() {
-    let mut world = World::new(&primitive("web", None), "");
+    let mut world = Alone::new(&primitive("web", None), "");
     world.settle();
     let source = RequestSource::new(None, Author::new("ann", "console"));
     let mut change = |id: u64| {
         let request = Request::Change { change: stop("web"), dry_run: false };
         world.happens(NodeEvent::UserRequest(source.clone(), RequestId(id), request));
+        world.run_for(10);
         let Some(Reply::Changed { version }) = world.reply(RequestId(id)) else { panic!("no change") };
         version
     };
     // A change that has no effect makes no new version.
-    assert_eq!(change(1001), change(1002));
-    let by_ann = r#" update-origin="alice" update-client="console" update-user="ann""#;
-    let root = |world: &World| world.saved().split_once("<configuration").unwrap().0.to_owned();
+    assert_eq!(change(1001).epoch, change(1002).epoch);
+    let by_ann = r#" update-origin="n1" update-client="console" update-user="ann""#;
+    let root = |world: &Alone| world.saved().split_once("<configuration").unwrap().0.to_owned();
     let found = root(&world);
     assert!(found.contains(by_ann) && found.contains(r#"cib-last-written="Tue Nov 14 22:1"#), "{found}");
     // Nobody has requested this one.
-    let reply = world.ask(Request::Change { change: on_alice(NodeChange::Standby { on: true }), dry_run: false });
+    let reply = world.ask(Request::Change { change: on_n1(NodeChange::Standby { on: true }), dry_run: false });
     assert!(matches!(reply, Reply::Changed { .. }), "{reply:?}");
     let found = root(&world);
     assert!(found.contains(r#"update-client="pengined""#) && !found.contains("ann"), "{found}");
@@ -228,9 +229,9 @@ fn the_configuration_says_who_changed_it() {
 const DELETE_SITE: &str = r#"<delete><group id="site"/></delete>"#;
 
 /// A running group, and a service beside it.
-fn running_site(options: &str) -> World {
+fn running_site(options: &str) -> Alone {
     let members = ["ip", "files", "web"].map(|id| primitive(id, None)).concat();
-    let mut world = World::new(&format!(r#"<group id="site">{members}</group>{}"#, primitive("mail", None)), options);
+    let mut world = Alone::new(&format!(r#"<group id="site">{members}</group>{}"#, primitive("mail", None)), options);
     world.settle();
     world.forget_log();
     world
@@ -241,7 +242,7 @@ fn make(change: Change) -> Request {
 }
 
 /// Replaces the configuration by the saved one, with each first text replaced by the second.
-fn replacement(world: &World, edits: &[(&str, &str)]) -> Change {
+fn replacement(world: &Alone, edits: &[(&str, &str)]) -> Change {
     let xml = edits.iter().fold(world.saved().to_owned(), |xml, (old, new)| xml.replace(old, new));
     Change::Cib(CibChange::Replace { xml, base: None })
 }
@@ -277,7 +278,7 @@ fn changes_during_a_removal_are_made_at_once_and_kept() {
     let removal = world.request(make(replacement(&world, &[(r#""ip""#, r#""address""#)])));
     let attribute =
         NodeChange::Attribute { name: "data".to_owned(), value: Some("latest".to_owned()), lifetime: Lifetime::Forever };
-    for change in [on_alice(attribute), stop("mail")] {
+    for change in [on_n1(attribute), stop("mail")] {
         assert!(matches!(world.ask(make(change)), Reply::Changed { .. }));
     }
     assert_eq!(world.reply(removal), None);
@@ -300,7 +301,7 @@ fn a_failed_stop_ends_a_removal_until_it_is_repeated() {
 }
 
 /// Deletes the site as `pengine configure` does, and returns why that was refused.
-fn refused_removal(world: &mut World, timeout_ms: Option<u64>) -> String {
+fn refused_removal(world: &mut Alone, timeout_ms: Option<u64>) -> String {
     let details = RequestDetails { on_stuck_removal: Some(OnStuckRemoval::Restore { timeout_ms }), ..RequestDetails::default() };
     let (source, id) = (RequestSource::new(None, Author::new("ann", "pengine")).with_details(details), RequestId(1000));
     world.happens(NodeEvent::UserRequest(source, id, make(patch(DELETE_SITE))));
@@ -387,7 +388,7 @@ fn the_dry_run_of_a_removal_shows_both_steps() {
     let Reply::Plan { text } = world.ask(Request::Change { change, dry_run: true }) else { panic!() };
     let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(text.contains("* Restart web") && text.contains("* Stop files"), "{text}");
-    assert!(text.contains("* stop web on alice * stop files on alice * start web on alice"), "{text}");
+    assert!(text.contains("* stop web on n1 * stop files on n1 * start web on n1"), "{text}");
     assert!(world.log().is_empty() && !world.saved().contains("Stopped"));
 }
 

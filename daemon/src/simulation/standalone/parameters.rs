@@ -1,8 +1,6 @@
 //! Running instances are probed and stopped with the parameters that they were started with, whatever is configured by then.
 
-use std::collections::BTreeSet;
-
-use crate::world::World;
+use super::Alone;
 use pengine_control::{Change, CibChange, Reply, Request, ResourceChange};
 
 const ADDRESS: &str = r#"
@@ -12,25 +10,24 @@ const ADDRESS: &str = r#"
     </primitive>"#;
 
 /// A node with the address 192.0.2.8.
-fn with_address() -> World {
-    let mut world = World::new(ADDRESS, "");
+fn with_address() -> Alone {
+    let mut world = Alone::new(ADDRESS, "");
     world.settle();
     assert_up(&world, &["192.0.2.8"]);
     world
 }
 
-fn assert_up(world: &World, addresses: &[&str]) {
-    let expected: BTreeSet<String> = addresses.iter().map(|&address| address.to_owned()).collect();
-    assert_eq!(world.addresses, expected, "{:?}", world.log());
+fn assert_up(world: &Alone, addresses: &[&str]) {
+    assert_eq!(world.active(), addresses, "{:?}", world.log());
 }
 
-fn patch(world: &mut World, xml: &str) {
+fn patch(world: &mut Alone, xml: &str) {
     let change = Change::Cib(CibChange::Patch { xml: xml.to_owned(), base: None });
     let reply = world.ask(Request::Change { change, dry_run: false });
     assert!(matches!(reply, Reply::Changed { .. }), "{reply:?}");
 }
 
-fn change(world: &mut World, change: ResourceChange) {
+fn change(world: &mut Alone, change: ResourceChange) {
     let change = Change::Resource { resource: "vip".to_owned(), change };
     let reply = world.ask(Request::Change { change, dry_run: false });
     assert!(matches!(reply, Reply::Changed { .. }), "{reply:?}");
@@ -49,7 +46,7 @@ fn a_changed_address_leaves_the_old_one() {
     change(&mut world, ResourceChange::Stop);
     world.settle();
     assert_up(&world, &[]);
-    assert!(world.started.is_empty());
+    assert!(world.disk().instances.is_empty());
 }
 
 #[test]
@@ -114,8 +111,7 @@ fn another_agent_takes_over_from_the_one_that_started() {
     let mut world = with_address();
     world.restart(|cib| cib.replace("IPaddr2", "anything").replace("name=\"ip\"", "name=\"binfile\""));
     world.settle();
-    assert_up(&world, &[]);
-    assert_eq!(world.active(), ["vip"]);
+    assert_eq!(world.active(), ["vip"], "the address is down, and the new agent runs");
 }
 
 #[test]
@@ -154,7 +150,7 @@ fn a_corrected_parameter_is_tried_at_once() {
 #[test]
 fn a_corrected_agent_is_tried_at_once() {
     let mut world = with_address();
-    world.missing.insert("IPaddr".to_owned());
+    world.uninstall("IPaddr".to_owned());
     patch(&mut world, r#"<modify><primitive id="vip" type="IPaddr"/></modify>"#);
     world.settle();
     assert_up(&world, &[]);
@@ -168,7 +164,7 @@ fn a_corrected_agent_is_tried_at_once() {
 /// The same agent under another name must not mistake an instance that is about to stop for its own.
 #[test]
 fn a_renamed_address_stays_up() {
-    let mut world = World::new(&ADDRESS.replace("<op id=\"vip-monitor\" name=\"monitor\" interval=\"10s\"/>", ""), "");
+    let mut world = Alone::new(&ADDRESS.replace("<op id=\"vip-monitor\" name=\"monitor\" interval=\"10s\"/>", ""), "");
     world.settle();
     let renamed = ADDRESS.replace("vip", "web-ip").replace("interval=\"10s\"", "interval=\"0\"");
     patch(&mut world, &format!(r#"{REMOVED}<create parent="resources">{renamed}</create>"#));

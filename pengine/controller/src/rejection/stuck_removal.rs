@@ -1,11 +1,12 @@
 //! Why resources can't be removed in order.
 
 use std::collections::BTreeSet;
+
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::verdict::short_list;
+use super::names;
 
 /// Whether a resource of this agent must stop before it is removed. The stop of a fence device calls nothing, and on a lost node it
 /// would wait for the very fencing that a new device is to do.
@@ -29,21 +30,6 @@ impl Unstoppable {
         let meant = running.filter(|&(_, is_managed, is_blocked)| if are_blocked { is_blocked } else { !is_managed });
         let primitives: BTreeSet<String> = meant.map(|(primitive, ..)| primitive.to_owned()).collect();
         (!primitives.is_empty()).then_some(Self { primitives, are_blocked })
-    }
-}
-
-impl fmt::Display for Unstoppable {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (state, remedy) = if self.are_blocked {
-            ("blocked", "stop it by hand and use 'pengine resource cleanup'")
-        } else {
-            ("not managed", "end the maintenance or use 'pengine resource manage'")
-        };
-        write!(
-            out,
-            "nothing was removed, because these resources still run and are {state}: {}; {remedy}, or use --force --dry-run to preview a forced change",
-            short_list(self.primitives.iter().map(String::as_str))
-        )
     }
 }
 
@@ -74,10 +60,24 @@ pub enum Aftermath {
     /// They could not be taken back, for this reason.
     NotRestored(String),
 }
+impl fmt::Display for Unstoppable {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (state, remedy) = if self.are_blocked {
+            ("blocked", "stop it by hand and use 'pengine resource cleanup'")
+        } else {
+            ("not managed", "end the maintenance or use 'pengine resource manage'")
+        };
+        write!(
+            out,
+            "nothing was removed, because these resources still run and are {state}: {}; {remedy}, or use --force --dry-run to preview a forced change",
+            names(&self.primitives)
+        )
+    }
+}
 
 impl fmt::Display for StuckRemoval {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let names = short_list(self.primitives.iter().map(String::as_str));
+        let names = names(&self.primitives);
         match (self.trouble, &self.aftermath) {
             (Trouble::StillRunning, Aftermath::Kept) => write!(
                 out,

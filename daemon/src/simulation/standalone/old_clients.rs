@@ -1,7 +1,7 @@
 //! Clients of the first released version and today's daemon. The daemon understands their requests, and its answers have
 //! everything that they read.
 
-use crate::world::World;
+use super::Alone;
 use pengine_control::Reply;
 use serde_json::Value;
 
@@ -12,18 +12,18 @@ const WEB: &str = r#"<primitive id="web" class="ocf" provider="heartbeat" type="
 const CHANGED: &str = r#"{"reply":"changed","version":{"admin_epoch":0,"epoch":2,"num_updates":0}}"#;
 const PLAN: &str = r#"{"reply":"plan","text":"Transition Summary:"}"#;
 const CIB: &str = r#"{"reply":"cib","xml":"<cib/>","version":{"admin_epoch":0,"epoch":2,"num_updates":0}}"#;
-const VALUES: &str = r#"{"reply":"agent","answer":"values","values":[{"node":"alice","value":"north"}]}"#;
+const VALUES: &str = r#"{"reply":"agent","answer":"values","values":[{"node":"n1","value":"north"}]}"#;
 
 /// Requests of the first released version, each with an answer that it understood.
 const EXCHANGES: &[(&str, &str)] = &[
     (
         r#"{"request":"status"}"#,
         concat!(
-            r#"{"reply":"status","local_node":"alice","#,
-            r#""nodes":[{"name":"alice","online":true,"standby":false,"maintenance":false,"dc":true,"unclean":false}],"#,
-            r#""resources":[{"id":"web","agent":"ocf:heartbeat:apache","role":"Started","node":"alice","managed":true,"#,
+            r#"{"reply":"status","local_node":"n1","#,
+            r#""nodes":[{"name":"n1","online":true,"standby":false,"maintenance":false,"dc":true,"unclean":false}],"#,
+            r#""resources":[{"id":"web","agent":"ocf:heartbeat:apache","role":"Started","node":"n1","managed":true,"#,
             r#""failed":false,"blocked":false,"pending":null}],"#,
-            r#""failures":[{"resource":"web","operation":"monitor","interval_ms":10000,"node":"alice","exit_status":7,"#,
+            r#""failures":[{"resource":"web","operation":"monitor","interval_ms":10000,"node":"n1","exit_status":7,"#,
             r#""exit_text":"not running","reason":"","at":1700000000,"count":1}],"#,
             r#""have_quorum":true,"transition":{"state":"idle","number":2,"done":0,"total":0,"running":[],"next_check":1700000900},"#,
             r#""version":{"admin_epoch":0,"epoch":2,"num_updates":0},"text":"Node List:"}"#
@@ -35,22 +35,19 @@ const EXCHANGES: &[(&str, &str)] = &[
         r#"{"request":"cib","section":"colours"}"#,
         r#"{"reply":"refused","refusal":"unknown","what":"section","id":"colours","known":"configuration"}"#,
     ),
+    (r#"{"request":"change","change":{"what":"node","node":"n1","change":{"change":"standby","on":true}},"dry_run":true}"#, PLAN),
     (
-        r#"{"request":"change","change":{"what":"node","node":"alice","change":{"change":"standby","on":true}},"dry_run":true}"#,
-        PLAN,
-    ),
-    (
-        r#"{"request":"change","change":{"what":"node","node":"alice","change":{"change":"maintenance","on":false}},"dry_run":false}"#,
+        r#"{"request":"change","change":{"what":"node","node":"n1","change":{"change":"maintenance","on":false}},"dry_run":false}"#,
         CHANGED,
     ),
     (
         concat!(
-            r#"{"request":"change","change":{"what":"node","node":"alice","change":{"change":"attribute","name":"site","#,
+            r#"{"request":"change","change":{"what":"node","node":"n1","change":{"change":"attribute","name":"site","#,
             r#""value":"north","lifetime":"forever"}},"dry_run":false}"#
         ),
         CHANGED,
     ),
-    (r#"{"request":"agent","agent":"get-attribute","name":"site","node":"alice","lifetime":null}"#, VALUES),
+    (r#"{"request":"agent","agent":"get-attribute","name":"site","node":"n1","lifetime":null}"#, VALUES),
     (r#"{"request":"change","change":{"what":"resource","resource":"web","change":{"change":"stop"}},"dry_run":false}"#, CHANGED),
     (
         r#"{"request":"change","change":{"what":"resource","resource":"web","change":{"change":"start"}},"dry_run":false}"#,
@@ -107,7 +104,7 @@ fn difference(old: &Value, new: &Value, path: &str) -> Option<String> {
 
 #[test]
 fn requests_of_protocol_1_get_answers_of_protocol_1() {
-    let mut world = World::new(WEB, "");
+    let mut world = Alone::new(WEB, "");
     world.settle();
     world.kill("web");
     world.run_for(30_000);

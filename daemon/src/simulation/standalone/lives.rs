@@ -1,11 +1,11 @@
 //! Thousands of simulated runs of a standalone daemon: agents fail, hang and lie, the disk fails, and people change their
 //! minds.
 
-use crate::world::World;
+use super::Alone;
+use crate::core::RequestId;
 use fastrand::Rng;
 use pengine_control::{AgentRequest, Change, Dampening, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange, Version};
 use pengine_testing::lives;
-use pengined::core::RequestId;
 
 /// How many runs there are by default.
 const LIVES: u64 = 200;
@@ -36,7 +36,7 @@ const CONFIGURATION: &str = r#"
 
 /// A run, and what the test remembers of it.
 struct Life {
-    world: World,
+    world: Alone,
     chance: Rng,
     waiting: Vec<RequestId>,
     /// The requests that change the configuration.
@@ -48,8 +48,9 @@ impl Life {
     fn new(seed: u64) -> Self {
         let mut chance = Rng::with_seed(seed);
         let options = r#"<nvpair id="fatal" name="start-failure-is-fatal" value="false"/>"#;
-        let mut world = World::new(CONFIGURATION, if chance.bool() { options } else { "" });
-        world.leave_to_chance(seed ^ 0x5eed);
+        let mut world = Alone::with_seed(CONFIGURATION, if chance.bool() { options } else { "" }, Some(seed ^ 0x5eed));
+        // The daemon adds its node to the configuration.
+        world.run_for(2_000);
         Self { world, chance, waiting: Vec::new(), saves: Vec::new(), acknowledged: Version::default() }
     }
 
@@ -84,7 +85,7 @@ impl Life {
 
     fn ask(&mut self) {
         let resource = [self.resource(), "site"][self.chance.usize(..2)].to_owned();
-        let node = Some("alice".to_owned());
+        let node = Some("n1".to_owned());
         let change = match self.chance.u8(..10) {
             0 => ResourceChange::Start,
             1 => ResourceChange::Stop,
@@ -107,7 +108,7 @@ impl Life {
     fn ask_about_node(&mut self, number: u8) {
         let on = self.chance.bool();
         let change = if number == 8 { NodeChange::Standby { on } } else { NodeChange::Maintenance { on } };
-        let change = Change::Node { node: "alice".to_owned(), change };
+        let change = Change::Node { node: "n1".to_owned(), change };
         let attribute = AgentRequest::SetAttribute {
             name: "load".to_owned(),
             value: Some(self.chance.u8(..3).to_string()),
@@ -151,7 +152,7 @@ impl Life {
         for name in RESOURCES {
             self.world.mend(name);
         }
-        let node = |change| Change::Node { node: "alice".to_owned(), change };
+        let node = |change| Change::Node { node: "n1".to_owned(), change };
         let mut changes = vec![node(NodeChange::Standby { on: false }), node(NodeChange::Maintenance { on: false })];
         for name in RESOURCES.iter().chain(&["site"]) {
             for change in [ResourceChange::Manage, ResourceChange::Start, ResourceChange::Clear { node: None }] {

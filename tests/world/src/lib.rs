@@ -1,4 +1,5 @@
 //! Simulated machines around a controller. They panic if a job would do harm.
+#![allow(missing_docs, clippy::unwrap_used, clippy::panic)]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -19,8 +20,10 @@ pub fn vm(name: &str) -> Resource {
 }
 
 /// What really runs. Only resources whose names begin with `disk` may run on several nodes.
-#[derive(Default, Clone)]
+#[derive(Debug, Default, Clone)]
 pub struct Machines {
+    /// Any resource may run, or be promoted, on several nodes. The caller judges that itself.
+    pub allows_twice: bool,
     pub active: BTreeMap<(String, String), Outcome>,
     /// The work that fails, as text.
     pub broken: BTreeSet<String>,
@@ -30,7 +33,8 @@ pub struct Machines {
 
 impl Machines {
     pub fn nodes_of(&self, resource: &str) -> Vec<&str> {
-        self.active.keys().filter(|(own, _)| own == resource).map(|(_, node)| node.as_str()).collect()
+        let places = self.active.range((resource.to_owned(), String::new())..).map(|(place, _)| place);
+        places.take_while(|(own, _)| own == resource).map(|(_, node)| node.as_str()).collect()
     }
 
     pub fn primaries(&self, resource: &str) -> Vec<&str> {
@@ -48,14 +52,14 @@ impl Machines {
         if !matches!(work, Work::Monitor { .. }) {
             self.log.push(work.to_string());
         }
-        if self.broken.contains(&work.to_string()) {
+        if !self.broken.is_empty() && self.broken.contains(&work.to_string()) {
             return Outcome::failed("broken");
         }
         match work {
             Work::Monitor { .. } => return self.active.get(&place).cloned().unwrap_or(Outcome::Stopped),
             Work::Start { .. } => {
                 let is_alone = self.nodes_of(resource).iter().all(|node| *node == work.node());
-                assert!(is_alone || resource.starts_with("disk"), "active twice: {:#?}", self.log);
+                assert!(self.allows_twice || is_alone || resource.starts_with("disk"), "active twice: {:#?}", self.log);
                 self.active.insert(place, Outcome::Running);
             }
             Work::MigrateTo { target, .. } => match self.active.remove(&place) {
@@ -66,7 +70,11 @@ impl Machines {
                 return Outcome::failed("it doesn't run");
             }
             Work::Promote { .. } => {
-                assert!(self.primaries(resource).iter().all(|node| *node == work.node()), "promoted twice: {:#?}", self.log);
+                assert!(
+                    self.allows_twice || self.primaries(resource).iter().all(|node| *node == work.node()),
+                    "promoted twice: {:#?}",
+                    self.log
+                );
                 self.active.insert(place, Outcome::Promoted);
             }
             Work::Demote { .. } => drop(self.active.entry(place).and_modify(|found| *found = Outcome::Running)),
@@ -79,17 +87,23 @@ impl Machines {
 }
 
 /// A controller whose jobs end at once.
+#[derive(Debug, Clone)]
 pub struct World {
     pub cluster: Controller,
     pub now: Time,
     pub machines: Machines,
+    /// How many jobs have ended.
+    pub jobs: usize,
 }
 
 impl World {
     /// A cluster that has heard nothing yet.
     pub fn new(config: &Config) -> Self {
-        let now = Time::from_secs(1_700_000_000);
-        Self { cluster: Controller::new(config, now).unwrap(), now, machines: Machines::default() }
+        Self::at(config, Time::from_secs(1_700_000_000))
+    }
+
+    pub fn at(config: &Config, now: Time) -> Self {
+        Self { cluster: Controller::new(config, now).unwrap(), now, machines: Machines::default(), jobs: 0 }
     }
 
     /// A cluster that has started everything on its three nodes.
@@ -122,6 +136,7 @@ impl World {
     }
 
     pub fn finish(&mut self, job: &Job) {
+        self.jobs += 1;
         self.cluster.finish(self.now, job.id(), self.machines.carry_out(job.work())).unwrap();
     }
 
@@ -138,7 +153,7 @@ impl World {
     }
 
     fn do_jobs(&mut self) {
-        for _ in 0..10_000 {
+        for _ in 0..1_000_000 {
             let Some(job) = self.cluster.poll_job() else { return };
             self.finish(&job);
         }
