@@ -176,12 +176,15 @@ impl Alone {
 
     /// Sends a request, and waits for the answer.
     pub fn ask(&mut self, request: Request) -> Reply {
-        self.world.ask(NODE, request)
+        let id = self.request(request);
+        self.world.wait_for_reply(NODE, id)
     }
 
+    /// Sends a request in nobody's name.
     pub fn request(&mut self, request: Request) -> RequestId {
-        let id = self.world.request(NODE, request);
-        self.run_for(0);
+        self.world.last_number += 1;
+        let id = RequestId(self.world.last_number);
+        self.happens(NodeEvent::Request(id, request));
         id
     }
 
