@@ -129,3 +129,21 @@ fn a_pending_start_is_no_endless_repetition() {
     assert_eq!(report.start, End::Settled);
     assert!(report.scenarios[0].survives.contains(&"web".to_owned()), "{report:?}");
 }
+
+#[test]
+fn a_fencing_that_has_failed_keeps_failing() {
+    let fixture = Fixture::all().into_iter().find(|fixture| fixture.name == "web-node-lost-fencing").unwrap();
+    let (cib, settings) = fixture.cib();
+    let lost = pengine::Snapshot::read(&cib, &settings).status().nodes.into_iter().find(|node| node.unclean).unwrap().name;
+    let mut failing = cib.clone();
+    let state = cib.root().descendants().find(|at| at.name() == "node_state" && at.attr("uname") == Some(&lost)).unwrap();
+    let attribute = format!(
+        "<cib validate-with='none'><transient_attributes id='t'><instance_attributes id='i'><nvpair id='p' name='{}' value='1'/>\
+         </instance_attributes></transient_attributes></cib>",
+        pengine::record::FAILED_FENCING
+    );
+    state.children_named("transient_attributes").for_each(|old| failing.tree_mut().remove(old.element_id()));
+    failing.tree_mut().add_copy(Some(state.element_id()), Cib::parse(attribute).unwrap().root().child("transient_attributes").unwrap());
+    let running = |cib: &Cib| Audit::begin(cib, &settings).report(Vec::new()).services.len();
+    assert!(running(&failing) < running(&cib));
+}

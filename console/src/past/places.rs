@@ -119,7 +119,9 @@ impl Seen {
             nodes.retain(|node, _| self.online.contains(node) || earlier.online.contains(node));
         }
         if !erased.is_empty() {
-            for (service, planned) in earlier.after(plan) {
+            // A plan that waits for a fencing has done nothing yet.
+            let is_known = |service: &String| self.unknown.get(service).is_none_or(Nodes::is_empty);
+            for (service, planned) in earlier.after(plan).into_iter().filter(|(service, _)| is_known(service)) {
                 let Some(nodes) = places.get_mut(&service) else { continue };
                 for (node, presence) in planned.into_iter().filter(|(node, _)| erased.contains(node)) {
                     nodes.entry(node).or_insert(presence);

@@ -1,11 +1,14 @@
 //! What the scheduler doesn't decide: whether fencing succeeds, whether the nodes have quorum, and what agents set.
 
+use std::collections::BTreeSet;
+
 use super::agents::{Agents, Locks};
 use super::pending::has_pending;
 use super::premises::{Assumption, Premises, has_live_state};
 use crate::analysis::careful::is_of_pengined;
 use crate::analysis::fencing::{FenceSetup, callers};
 use crate::analysis::record::StatusSection;
+use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::cib::{Cib, NoQuorumPolicy, is_true, parse_integer};
 use crate::model::{Cluster, NodeId, Settings};
 use crate::schedule::Snapshot;
@@ -23,6 +26,8 @@ pub(super) struct Environment {
     /// Operations are under way.
     pub has_pending: bool,
     pub locks: Locks,
+    /// The nodes whose last fencing has failed. It is taken to keep failing, as in a dry run.
+    unfenced: BTreeSet<String>,
 }
 
 impl Environment {
@@ -52,9 +57,12 @@ impl Environment {
                 nodes == 2 && quorum == 1 && cluster.options.fencing_enabled && fencing.as_ref().is_some_and(needs_watchdog);
             assumptions.push(if needs_device { Assumption::QuorumDevice } else { Assumption::Quorum { needed: quorum, nodes } });
         }
+        let mut unfenced = nodes_with_attribute(cib, FAILED_FENCING);
+        unfenced.retain(|node| fencing.is_some() && cluster.node_named(node).is_some_and(|node| cluster[node].unclean));
+        assumptions.extend((!unfenced.is_empty()).then(|| Assumption::FencingKeepsFailing(unfenced.iter().cloned().collect())));
         let is_own = is_of_pengined(cib) || !has_live_state(cib);
         let (has_pending, locks) = (has_pending(cib), agents.locks_in(cluster));
-        (Self { fencing, quorum, agents, is_own, has_pending, locks }, assumptions)
+        (Self { fencing, quorum, agents, is_own, has_pending, locks, unfenced }, assumptions)
     }
 
     /// Goes on from a cluster that has become stable.
@@ -75,6 +83,9 @@ impl Environment {
     /// Whether the nodes that are there can fence a target.
     pub fn can_fence(&self, cluster: &Cluster, target: NodeId) -> bool {
         let Some(setup) = &self.fencing else { return true };
+        if self.unfenced.contains(&cluster[target].name) {
+            return false;
+        }
         // A node without quorum that is to be fenced resets itself.
         cluster[target].online && !cluster.has_quorum || setup.can_be_fenced_by(&cluster[target].name, &callers(cluster, target))
     }

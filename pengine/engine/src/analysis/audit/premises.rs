@@ -58,6 +58,8 @@ pub enum Assumption {
     AcceptedLosses(Vec<String>),
     /// The agents of these services must have no monitor, so their own failures are not tried.
     NeedNoMonitor(Vec<String>),
+    /// The last fencing of each of these nodes has failed, and so will the next.
+    FencingKeepsFailing(Vec<String>),
 }
 
 impl Premises {

@@ -1,6 +1,7 @@
 //! Single changes of a cluster that may move a resource to another node.
 
-use crate::analysis::record::{Entry, StatusSection, remembers_failures};
+use crate::analysis::record::{Entry, Outcome, StatusSection, remembers_failures};
+use crate::analysis::simulate::ORIGIN;
 use crate::analysis::simulate::{Injections, TicketChange, inject};
 use crate::cib::edit::{self, Sets, pairs_named};
 use crate::cib::{Cib, ElementId, ElementRef, Score, is_instance, parse_integer};
@@ -184,9 +185,23 @@ fn clean_up(cib: &mut Cib, resource: &str, node: &str) {
     section.finish();
     let histories = cib.element(state).descendants().filter(|at| at.name() == "lrm_resource");
     let histories = histories.filter(|at| at.id().is_some_and(|id| is_instance(id, resource)));
-    let entries = histories.flat_map(Entry::all_in).filter(Entry::has_failed);
-    let entries = entries.map(|entry| entry.element().element_id()).collect();
+    let entries: Vec<Entry<'_>> = histories.flat_map(Entry::all_in).filter(Entry::has_failed).collect();
+    let stop = entries.iter().find(|entry| entry.operation() == "stop").and_then(|stop| {
+        let history = stop.element().parent()?;
+        Some((history.id()?.to_owned(), stop.element().attr("op-digest").map(str::to_owned), stop.changed_at()))
+    });
+    let entries = entries.iter().map(|entry| entry.element().element_id()).collect();
     remove_all(cib, entries);
+    // Nobody has stopped what has failed to stop, so the probe after the cleanup finds it running. A dry run assumes the same.
+    if let Some((resource, digest, at)) = stop {
+        let (digest, real_now) = (digest.as_deref(), at.unwrap_or_default());
+        let mut section = StatusSection::new(cib, false);
+        let history = section.node_state(node, None).ok().and_then(|state| section.find_history(state, &resource, None));
+        let probe =
+            Outcome { resource: &resource, operation: "monitor", node, digest, real_now, origin: ORIGIN, ..Outcome::default() };
+        history.into_iter().for_each(|history| probe.record(&mut section, history));
+        section.finish();
+    }
 }
 
 /// Sets a meta-attribute of a resource, in each set that has it.

@@ -173,6 +173,13 @@ impl Display for Assumption {
             }
             Self::Tickets(tickets) => write!(f, "These tickets are granted to this site: {}.", listed(tickets, "tickets")),
             Self::FencingWorks => write!(f, "Each node can be fenced."),
+            Self::FencingKeepsFailing(nodes) => {
+                write!(
+                    f,
+                    "The fencing of {} has failed, and keeps failing. --assume-fencing lets it succeed.",
+                    nodes.join(", ")
+                )
+            }
             Self::LostNodesAreOff => write!(
                 f,
                 "A lost node is really off. Fencing is disabled, so nothing makes sure of that. If the node only \

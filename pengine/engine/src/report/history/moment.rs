@@ -31,8 +31,6 @@ pub struct Moment {
     pub version: [i64; 3],
     pub(super) state: State,
     pub(super) marks: Marks,
-    /// It is the present state, and no saved input.
-    pub(super) is_present: bool,
     pub(super) records: Records,
     /// The parameters that its history marks as private.
     pub(super) secrets: SecretNames,
@@ -150,7 +148,6 @@ impl Moment {
             version: ["admin_epoch", "epoch", "num_updates"].map(number),
             state,
             marks,
-            is_present: false,
             records,
             secrets: SecretNames::default().with_history(cib.root()),
             zone: cib.zone_or_utc(),

@@ -120,7 +120,7 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
     /// Whether a node has been waiting for its fencing ever since, and its last attempt has failed.
     fn keeps_failing(&self, node: &str) -> bool {
         self.later.clone().all(|moment| awaits_fencing(moment, node))
-            && self.later.clone().last().is_some_and(|last| last.is_present && last.marks.unfenced.contains(node))
+            && self.later.clone().last().is_some_and(|last| last.marks.unfenced.contains(node))
     }
 
     /// Whether a node is online again after its fencing has failed. The daemon would have saved an input after a success.

@@ -62,8 +62,7 @@ impl Timeline {
     #[must_use]
     pub fn until_now(moments: impl IntoIterator<Item = (String, Moment)>, mut cib: Cib, settings: &Settings) -> Self {
         Policy::name_in(&mut cib);
-        let mut present = Moment::of(&cib, settings);
-        present.is_present = true;
+        let present = Moment::of(&cib, settings);
         Self::of(moments.into_iter().chain([(String::new(), present)]))
     }
 
