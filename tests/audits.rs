@@ -143,7 +143,9 @@ fn a_fencing_that_has_failed_keeps_failing() {
         pengine::record::FAILED_FENCING
     );
     state.children_named("transient_attributes").for_each(|old| failing.tree_mut().remove(old.element_id()));
-    failing.tree_mut().add_copy(Some(state.element_id()), Cib::parse(attribute).unwrap().root().child("transient_attributes").unwrap());
+    failing
+        .tree_mut()
+        .add_copy(Some(state.element_id()), Cib::parse(attribute).unwrap().root().child("transient_attributes").unwrap());
     let running = |cib: &Cib| Audit::begin(cib, &settings).report(Vec::new()).services.len();
     assert!(running(&failing) < running(&cib));
 }

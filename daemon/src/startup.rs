@@ -24,10 +24,11 @@ use crate::core::{AgentCall, Attributes, Banishment, CallId, Member, Settings, T
 #[cfg(feature = "corosync")]
 use crate::core::{CorosyncState, StartState};
 use crate::disk::{
-    self, Archive, CibFile, Disk, InstanceStore, Lock, PacemakerFile, RuntimeChange, RuntimeFile, RuntimeWriter, Store,
+    self, Archive, CibFile, Disk, EvidenceStore, InstanceStore, Lock, PacemakerFile, RuntimeChange, RuntimeFile, RuntimeWriter,
+    Store,
 };
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
-use crate::executor::{AlertRunner, Executor, ExecutorSettings, KEEPER_ARGUMENT, keep_agent};
+use crate::executor::{AlertRunner, Executor, ExecutorSettings, KEEPER_ARGUMENT, Sharing, keep_agent};
 use crate::inbox::Inbox;
 use crate::membership::{self, InputSource, Standalone};
 #[cfg(feature = "corosync")]
@@ -471,6 +472,18 @@ impl OwnNode {
         }
     }
 
+    /// The way to give the other nodes the evidence on failures.
+    #[cfg_attr(not(feature = "corosync"), expect(unused_variables))]
+    fn exchange_evidence(&self, store: &Arc<EvidenceStore>) -> Option<Sharing> {
+        match self {
+            Self::Alone(_) => None,
+            #[cfg(feature = "corosync")]
+            Self::Cluster { corosync, .. } => {
+                corosync.exchange_evidence(Arc::clone(store)).inspect_err(|error| warn!("{error}")).ok()
+            }
+        }
+    }
+
     /// Connects it to the other nodes.
     fn connect(self, inbox: Inbox) -> Result<Network, StartError> {
         match self {
@@ -527,6 +540,8 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
 
     let server =
         Server::bind(&options.server)?.with_store(store.folder().to_owned()).with_inputs(own_node.exchange_inputs(&archive));
+    let evidence = Arc::new(EvidenceStore::in_state(&options.state));
+    let server = server.with_evidence(Arc::clone(&evidence));
     let pacemaker_sockets = pacemaker_sockets(options, &server, &inbox, own_node.name(), keeper.clone())?;
     let settings = executor_settings(options)?;
     let (name, mut node) = (own_node.name().to_owned(), own_node.node(settings.most_at_once, &cib, &clock)?);
@@ -534,6 +549,7 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
     let alerts = AlertRunner::new(&settings).reporting_to(inbox.clone());
     let (executor, memo) =
         Executor::resume(settings, inbox.clone(), keeper).map_err(StartError::io("can't make agents' folders"))?;
+    executor.collect_evidence(name.clone(), own_node.exchange_evidence(&evidence), evidence);
     let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;
     node.restore_instances(started);
     let mut watchdog = options.watchdog.as_deref().map(Watchdog::find).transpose()?;

@@ -174,6 +174,23 @@ impl Cluster {
         .await?
     }
 
+    /// The evidence on failures, if a user may read all parameters. An older daemon has none.
+    pub(crate) async fn evidence(&self, user: &User) -> Result<Vec<pengine_control::Evidence>, Problem> {
+        let Manager::Daemon(socket) = self.manager.clone() else { return Ok(Vec::new()) };
+        if user.rights != Rights::OfProcess && !self.hides_nothing(user).await? {
+            return Ok(Vec::new());
+        }
+        in_background(move || {
+            let mut client = Client::connect(&socket)?;
+            client.set_patience(Some(PATIENCE))?;
+            match client.ask_with(&ExtendedRequest::Evidence, &RequestOptions::default()) {
+                Err(ClientError::Refused(_)) => Ok(Vec::new()),
+                reply => Ok(reply?.1.evidence),
+            }
+        })
+        .await?
+    }
+
     /// Whether a user sees all that the console itself sees.
     pub(crate) async fn hides_nothing(&self, user: &User) -> Result<bool, Problem> {
         let itself = User { name: String::new(), rights: Rights::OfProcess };

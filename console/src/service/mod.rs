@@ -16,6 +16,8 @@ use pengine::cib::edit::moves;
 use pengine::crm_language::element;
 use pengine::explain::diagnose;
 use pengine::{Cib, Settings};
+use pengine_control::Evidence;
+use pengine_controller::verdict::evidence_for;
 use serde::Deserialize;
 
 use crate::access::Visitor;
@@ -57,8 +59,9 @@ async fn show(
     let (document, _) = app.cluster.document(&session.user).await?;
     let view = app.cluster.fresh_view(&session.user).await?;
     let board = Board::of(&view.status, &view.outline);
+    let evidence = if view.status.failures.is_empty() { Vec::new() } else { app.cluster.evidence(&session.user).await? };
     let for_page = session.clone();
-    let content = in_background(move || content(&for_page, &document, &id, &board, &view)).await??;
+    let content = in_background(move || content(&for_page, &document, &id, &board, &view, &evidence)).await??;
     let notice = html! {
         @if unchanged { p.verdict.notable role="alert" { "You have changed no parameter, so there is no plan." } }
     };
@@ -71,10 +74,18 @@ struct Content {
     markup: Markup,
 }
 
-fn content(session: &Session, document: &str, id: &str, board: &Board, view: &View) -> Result<Content, Problem> {
+fn content(
+    session: &Session,
+    document: &str,
+    id: &str,
+    board: &Board,
+    view: &View,
+    evidence: &[Evidence],
+) -> Result<Content, Problem> {
     let cib = Cib::parse(document).map_err(|error| Problem::Internal(error.to_string()))?;
     let settings = Settings { now: now(), ..Settings::default() };
-    let diagnosis = diagnose(&cib, &settings, id, None).map_err(|unknown| Problem::Missing(unknown.to_string()))?;
+    let mut diagnosis = diagnose(&cib, &settings, id, None).map_err(|unknown| Problem::Missing(unknown.to_string()))?;
+    let evidence = evidence_for(&mut diagnosis, evidence);
     let editable = editable(document)?;
     let definition = element(&editable, id);
     let why = Why::of(&diagnosis);
@@ -90,6 +101,13 @@ fn content(session: &Session, document: &str, id: &str, board: &Board, view: &Vi
         }
         p.lead { (why.headline) }
         @if definition.is_none() { p.verdict.notable { (id) " is no longer in the configuration." } }
+        @for found in evidence {
+            section.panel.evidence {
+                h2 { "Evidence" }
+                p { (found.heading()) @if found.clues.is_empty() { "." } @else { ":" } }
+                ul { @for clue in &found.clues { li { span.soft { (clue.source) ": " } code { (clue.text) } } } }
+            }
+        }
         div.panels {
             section.panel #why { h2 { "Why" } (why.cause(session, &cib)) }
             @if let Some(scores) = why.scores(board) { section.panel { h2 { "Scores" } (scores) } }

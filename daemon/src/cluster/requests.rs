@@ -79,7 +79,9 @@ impl ClusterNode {
     pub(super) fn handle_request(&mut self, request: RequestId, mut source: RequestSource, what: Request) {
         let what = if let Request::Agent(what) = what { Request::Agent(what.on(&self.settings.node)) } else { what };
         // The coordinator only checks the rights, which are the same for both. Older nodes couldn't read a batch with the newer request.
-        if let Some(extended @ ExtendedRequest::InputsOfOthers { .. }) = source.details.extended.as_deref_mut() {
+        if let Some(extended @ (ExtendedRequest::InputsOfOthers { .. } | ExtendedRequest::Evidence)) =
+            source.details.extended.as_deref_mut()
+        {
             *extended = ExtendedRequest::Configurations;
         }
         let (address, call) = call_of(source.clone(), request, what.clone());

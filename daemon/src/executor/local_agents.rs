@@ -34,6 +34,11 @@ impl LocalAgents {
         }
         secrets::values(call, metadata.as_ref(), &[])
     }
+
+    /// Keeps the evidence in a result that [`tidy`] has masked.
+    pub(crate) fn note_result(&self, call: &AgentCall, result: &CallResult) {
+        self.0.evidence.get().iter().for_each(|evidence| evidence.note_remote_result(call, result));
+    }
 }
 
 /// Gives a result from a remote node the texts that a local one has: with a reason, without secrets, and not too long.

@@ -28,6 +28,8 @@ struct Entry {
     /// How often it was asked.
     tries: u32,
     metadata: Option<AgentMetadata>,
+    /// The defaults of its parameters, by their names.
+    defaults: Vec<(String, String)>,
     /// The node has them.
     is_sent: bool,
 }
@@ -51,6 +53,12 @@ impl MetadataCache {
         self.read(settings, agent, |entry| entry.metadata.clone()).await
     }
 
+    /// The defaults of an agent's parameters, if its meta-data were read.
+    pub(super) async fn defaults(&self, agent: &Agent) -> Vec<(String, String)> {
+        let Some(entry) = self.0.lock().await.get(agent).cloned() else { return Vec::new() };
+        entry.lock().await.defaults.clone()
+    }
+
     async fn read<T>(&self, settings: &ExecutorSettings, agent: &Agent, what: impl FnOnce(&mut Entry) -> Option<T>) -> Option<T> {
         let program = program(settings, agent)?;
         let version = file_version(&program.path);
@@ -62,7 +70,11 @@ impl MetadataCache {
         if entry.metadata.is_none() && entry.tries < MAX_TRIES {
             entry.tries += 1;
             match ask(&program).await {
-                Ok(metadata) => entry.metadata = Some(metadata),
+                Ok(metadata) => {
+                    entry.defaults =
+                        metadata.parameters.iter().filter_map(|own| Some((own.name.clone(), own.default.clone()?))).collect();
+                    entry.metadata = Some(for_node(metadata));
+                }
                 Err(error) => tracing::warn!(agent = agent.name, %error, "the agent's meta-data can't be read"),
             }
         }
@@ -102,9 +114,9 @@ fn program(settings: &ExecutorSettings, agent: &Agent) -> Option<Program> {
     }
 }
 
-async fn ask(program: &Program) -> Result<AgentMetadata, MetadataError> {
+async fn ask(program: &Program) -> Result<agent::AgentMetadata, MetadataError> {
     match program.run(&CallLimits::time(METADATA_TIMEOUT)).await {
-        ProgramResult::Exited(0, output) => parse(&output.stdout),
+        ProgramResult::Exited(0, output) => Ok(agent::AgentMetadata::parse(&output.stdout)?),
         result => Err(MetadataError::Failed(format!("{result:?}"))),
     }
 }
@@ -118,14 +130,13 @@ enum MetadataError {
     Failed(String),
 }
 
-/// Reads the meta-data, and keeps what the daemon needs.
-fn parse(text: &str) -> Result<AgentMetadata, MetadataError> {
-    let metadata = agent::AgentMetadata::parse(text)?;
-    Ok(AgentMetadata {
+/// What the node needs of the meta-data.
+fn for_node(metadata: agent::AgentMetadata) -> AgentMetadata {
+    AgentMetadata {
         standard: metadata.standard,
         actions: metadata.actions.into_iter().map(action).collect(),
         parameters: metadata.parameters.into_iter().map(parameter).collect(),
-    })
+    }
 }
 
 fn action(action: agent::AgentAction) -> AgentAction {
@@ -164,7 +175,7 @@ mod tests {
 
     #[test]
     fn meta_data_tells_of_actions_and_parameters() {
-        let metadata = parse(TEXT).unwrap_or_default();
+        let metadata = agent::AgentMetadata::parse(TEXT).map(for_node).unwrap_or_default();
         assert_eq!(metadata.standard, "1.1");
         assert!(metadata.offers("reload-agent") && !metadata.offers("reload"));
         let on = metadata.actions.iter().find(|action| action.name == "on");
@@ -181,7 +192,7 @@ mod tests {
 
     #[test]
     fn other_text_than_meta_data_is_an_error() {
-        assert!(matches!(parse("usage: thing {start|stop}"), Err(MetadataError::Unreadable(agent::MetadataError::NotXml(_)))));
-        assert!(matches!(parse("<html/>"), Err(MetadataError::Unreadable(agent::MetadataError::NotAnAgent(_)))));
+        assert!(matches!(agent::AgentMetadata::parse("usage: thing {start|stop}"), Err(agent::MetadataError::NotXml(_))));
+        assert!(matches!(agent::AgentMetadata::parse("<html/>"), Err(agent::MetadataError::NotAnAgent(_))));
     }
 }

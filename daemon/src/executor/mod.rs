@@ -9,6 +9,7 @@ mod call_limits;
 mod call_record;
 mod concurrency;
 mod environment;
+mod evidence;
 mod exits;
 mod folders;
 mod heartbeat;
@@ -37,7 +38,7 @@ mod systemd;
 use std::collections::{BTreeSet, HashMap};
 use std::io;
 use std::path::PathBuf;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use pengine::agent::SecretValues;
@@ -46,6 +47,7 @@ use tokio::time::{sleep, timeout};
 
 use self::call_limits::CallLimits;
 use self::concurrency::{ConcurrencyLimits, PLACE_TIME, Permit};
+use self::evidence::Collector;
 use self::exits::Exits;
 use self::memo_store::{Caller, MemoStore};
 use self::metadata::MetadataCache;
@@ -54,10 +56,12 @@ use self::outcome::{CallOutcome, ocf_status};
 use self::process::{Program, ProgramResult};
 use self::systemd::Systemd;
 use crate::core::{AgentCall, AgentClass, CallEnd, CallId, CallResult, ProcessExit};
+use crate::disk::EvidenceStore;
 use crate::inbox::Inbox;
 use crate::node::{Memo, NodeEvent};
 
 pub use self::alert::AlertRunner;
+pub(crate) use self::evidence::Sharing;
 pub(crate) use self::keeper::{ARGUMENT as KEEPER_ARGUMENT, keep_agent};
 #[cfg(feature = "remote")]
 pub(crate) use self::local_agents::{LocalAgents, tidy};
@@ -85,6 +89,8 @@ struct Context {
     /// None if no later daemon continues the calls.
     memos: Option<MemoStore>,
     exits: Exits,
+    /// Not set if nobody keeps the evidence on failures.
+    evidence: OnceLock<Arc<Collector>>,
     limits: ConcurrencyLimits,
     metadata: MetadataCache,
     systemd: Systemd,
@@ -117,6 +123,7 @@ impl Executor {
         let (exits, hints) = Exits::new(&settings);
         let context = Context {
             exits,
+            evidence: OnceLock::new(),
             orphans: Orphans::find(&settings)?,
             memos,
             limits: ConcurrencyLimits::new(settings.most_at_once),
@@ -132,6 +139,11 @@ impl Executor {
     /// Takes the receiver of the exits of processes between two monitors. There is only one.
     pub fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<ProcessExit>> {
         self.exits.take()
+    }
+
+    /// Collects the evidence on failed calls from now on. `node` is the name of this one.
+    pub(crate) fn collect_evidence(&self, node: String, sharing: Option<Sharing>, store: Arc<EvidenceStore>) {
+        self.context.evidence.get_or_init(|| Arc::new(Collector::new(node, sharing, store)));
     }
 
     /// Keeps the memo for the next daemon. It must have a call before that call is made.
@@ -233,8 +245,11 @@ impl Context {
             // Other nodes may have the secret. "Not configured" would stop the resource on all of them (EXEC-9).
             Err(reason) => return CallOutcome::exited(ocf_status::WRONG_ARGUMENTS, reason),
         };
-        let limits = CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled);
-        self.run(&call, &secrets, &limits).await
+        let work =
+            async { self.run(&call, &secrets, &CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled)).await };
+        let Some(evidence) = self.evidence.get() else { return work.await };
+        let defaults = self.metadata.defaults(&call.agent).await;
+        evidence.follow(&call, exits::unit_of(self, &call), defaults, &secrets, work).await
     }
 
     /// Waits until a call may run.

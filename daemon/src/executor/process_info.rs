@@ -61,6 +61,11 @@ impl ProcessInfo {
         Self::read("/proc/thread-self/stat")
     }
 
+    /// The name of a process. None if it has ended.
+    pub(super) fn name(process: i32) -> Option<String> {
+        Some(String::from_utf8_lossy(&fs::read(format!("/proc/{process}/comm")).ok()?).trim_end().to_owned())
+    }
+
     /// The words of a process's command line. There are none if it has ended.
     pub(super) fn command_line(process: i32) -> Vec<String> {
         let line = fs::read(format!("/proc/{process}/cmdline")).unwrap_or_default();

@@ -27,6 +27,8 @@ pub(super) struct Unfinished {
     pub(super) process: i32,
     /// Its command line.
     pub(super) words: Vec<String>,
+    /// How long it had been running.
+    pub(super) age: Duration,
 }
 
 impl fmt::Display for Unfinished {
@@ -66,9 +68,9 @@ impl Process {
     }
 
     /// Its command line and its number.
-    fn description(self) -> Option<Unfinished> {
+    pub(super) fn description(self) -> Option<Unfinished> {
         let words = ProcessInfo::command_line(self.process);
-        (!words.is_empty()).then_some(Unfinished { process: self.process, words })
+        (!words.is_empty()).then_some(Unfinished { process: self.process, words, age: self.age() })
     }
 }
 

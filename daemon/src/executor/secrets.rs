@@ -83,7 +83,8 @@ mod tests {
             ("mysql|-uroot|-pa,b|shop", "mysql -uroot -p****** shop"),
             ("sh|-c|PGPASSWORD=abc psql db://ann:abc@oak", "sh -c 'PGPASSWORD=******'"),
         ] {
-            let process = Unfinished { process: 7, words: words.split('|').map(str::to_owned).collect() };
+            let process =
+                Unfinished { process: 7, words: words.split('|').map(str::to_owned).collect(), age: std::time::Duration::ZERO };
             assert_eq!(hide_in_process(&SecretValues::default(), process).to_string(), format!("{expected} (process 7)"));
         }
     }

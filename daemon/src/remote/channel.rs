@@ -38,6 +38,7 @@ pub(super) struct Surroundings {
     /// The name of the remote node.
     pub(super) remote: String,
     pub(super) inbox: Inbox,
+    pub(super) agents: crate::executor::LocalAgents,
     pub(super) events: mpsc::UnboundedSender<(String, ChannelEvent)>,
     /// The permits for requests of tools, which all remote nodes share.
     pub(super) tools: Arc<Semaphore>,
@@ -224,7 +225,9 @@ impl Channel {
         if call.interval_ms > 0 {
             self.request(cancellation(&call.resource, &call.action, NEVER_MS));
         }
-        self.surroundings.finish(id, tidy(&call, result, &secrets)).await;
+        let result = tidy(&call, result, &secrets);
+        self.surroundings.agents.note_result(&call, &result);
+        self.surroundings.finish(id, result).await;
     }
 
     /// Begins a monitor of the connection.

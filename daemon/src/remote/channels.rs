@@ -92,7 +92,10 @@ impl Channels {
         self.links.entry(remote.to_owned()).or_insert_with(|| {
             let (sender, orders) = mpsc::unbounded_channel();
             let (inbox, events, tools) = (self.inbox.clone(), self.events.clone(), Arc::clone(&self.tools));
-            tokio::spawn(link::run(Surroundings { remote: remote.to_owned(), inbox, events, tools }, orders));
+            tokio::spawn(link::run(
+                Surroundings { remote: remote.to_owned(), inbox, agents: self.agents.clone(), events, tools },
+                orders,
+            ));
             sender
         })
     }

@@ -41,6 +41,7 @@ pub(super) struct Connection {
     pub(super) inbox: Inbox,
     /// The folder of saved configurations, if the node has one.
     pub(super) store: Option<PathBuf>,
+    pub(super) evidence: Option<Arc<crate::disk::EvidenceStore>>,
     pub(super) other_nodes: Option<Arc<dyn InputSource>>,
     /// Closes when the server ends.
     pub(super) closing: watch::Receiver<()>,
@@ -101,7 +102,7 @@ impl Connection {
         }
     }
 
-    /// The saved configurations or inputs, if the cluster has allowed the request for them.
+    /// The saved configurations, inputs or evidence, if the cluster has allowed the request for them.
     async fn files(&self, wanted: Option<&ExtendedRequest>, reply: &Reply) -> io::Result<ReplyDetails> {
         let mut details = ReplyDetails::default();
         let &Reply::Cib { version, .. } = reply else { return Ok(details) };
@@ -111,6 +112,11 @@ impl Connection {
             }
             (Some(&ExtendedRequest::InputsOfOthers { since, until }), _, Some(others)) => {
                 details.inputs = spawn_blocking(move || others.inputs(since, until)).await?;
+            }
+            (Some(ExtendedRequest::Evidence), ..) => {
+                if let Some(evidence) = self.evidence.clone() {
+                    details.evidence = spawn_blocking(move || evidence.all()).await??;
+                }
             }
             _ => {}
         }
@@ -149,7 +155,7 @@ impl Connection {
 }
 
 fn asks_for_files(request: &ExtendedRequest) -> bool {
-    matches!(request, ExtendedRequest::Configurations | ExtendedRequest::InputsOfOthers { .. })
+    matches!(request, ExtendedRequest::Configurations | ExtendedRequest::InputsOfOthers { .. } | ExtendedRequest::Evidence)
 }
 
 /// Who is at the other end.

@@ -18,6 +18,7 @@ use tokio::net::UnixStream;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::task::JoinSet;
 
+use crate::disk::EvidenceStore;
 use crate::inbox::Inbox;
 use crate::membership::InputSource;
 use access::Policy;
@@ -72,6 +73,7 @@ pub struct Server {
     socket: Socket,
     policy: Arc<Policy>,
     store: Option<PathBuf>,
+    evidence: Option<Arc<EvidenceStore>>,
     other_nodes: Option<Arc<dyn InputSource>>,
 }
 
@@ -85,7 +87,7 @@ impl Server {
         let read_group = settings.read_group.as_deref();
         let policy = Policy::new(settings.group.as_deref().or_else(|| access::usual_group(read_group)), read_group)?;
         let socket = Socket::bind(&settings.path, policy.socket_access())?;
-        Ok(Self { socket, policy: Arc::new(policy), store: None, other_nodes: None })
+        Ok(Self { socket, policy: Arc::new(policy), store: None, evidence: None, other_nodes: None })
     }
 
     /// Lets clients read the configurations that are saved in this folder.
@@ -98,6 +100,11 @@ impl Server {
     #[must_use]
     pub fn with_only_archive(self, node: String, folder: PathBuf) -> Self {
         self.with_inputs(Some(Arc::new(only_archive::OnlyArchive { node, folder })))
+    }
+
+    /// Lets clients read the evidence on failures.
+    pub(crate) fn with_evidence(self, evidence: Arc<EvidenceStore>) -> Self {
+        Self { evidence: Some(evidence), ..self }
     }
 
     /// Lets clients read the saved inputs of the other nodes.
@@ -131,6 +138,7 @@ impl Server {
                             let connection = Connection {
                                 inbox: inbox.clone(),
                                 store: self.store.clone(),
+                                evidence: self.evidence.clone(),
                                 other_nodes: self.other_nodes.clone(),
                                 closing: closed.clone(),
                             };

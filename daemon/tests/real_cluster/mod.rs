@@ -4,6 +4,7 @@
 //! repeats each failure N times.
 
 mod console;
+mod evidence;
 mod machine;
 mod parameters;
 mod site;
@@ -157,6 +158,12 @@ fn changed_parameters_leave_nothing_behind() {
     let site = site(3);
     parameters::leave_nothing_behind(&site);
     assert_eq!(site.complaints(), [""; 0]);
+}
+
+/// EXEC-35: each node has the evidence on a failure, which is masked and has no old line.
+#[test]
+fn each_machine_can_tell_why_a_start_has_failed() {
+    evidence::reaches_all_machines(&site(3));
 }
 
 /// NODE-1: a node is fenced before its services start elsewhere, also if it can only send or only receive.

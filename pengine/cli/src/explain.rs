@@ -11,10 +11,13 @@ use pengine::report::fencing_caveats;
 use pengine::search::WhyNot;
 use pengine::simulate::{Injections, TicketChange};
 use pengine::{Cib, Settings};
+use pengine_control::Evidence;
 use pengine_controller::scenario::Question;
+use pengine_controller::verdict::evidence_for;
 
 use super::answer::{self, Format, answer_text};
 use super::input::{InputArgs, Source};
+use super::live::evidence;
 use super::output::print_warning;
 use super::parallel::progress_bar;
 use super::socket::SocketArg;
@@ -194,7 +197,10 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
                     let mut diagnosis = diagnosis.map_err(not_found)?;
                     diagnosis.tool = tool;
                     let is_whole_text = node.is_none() && matches!(format, Format::Text);
-                    let mut text = answer_text!(format, diagnosis);
+                    let may_have_evidence = matches!(source, Source::RunningCluster { .. }) && !diagnosis.failures().is_empty();
+                    let all = if may_have_evidence { evidence::fetch(socket) } else { Vec::new() };
+                    let found = evidence_for(&mut diagnosis, &all);
+                    let mut text = with_evidence(answer_text!(format, diagnosis), &found, format)?;
                     if is_whole_text && configured_remotes(cib.root()).iter().any(|remote| remote.name == name) {
                         let mut of_node = diagnose_node(&cib, &settings, name).map_err(not_found)?;
                         of_node.tool = tool;
@@ -213,6 +219,14 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
     };
     answer::write(text)?;
     Ok(0)
+}
+
+fn with_evidence(text: String, found: &[&Evidence], format: Format) -> Result<String, CommandError> {
+    match format {
+        _ if found.is_empty() => Ok(text),
+        Format::Text => Ok(evidence::insert_in_text(&text, found)),
+        Format::Json => evidence::insert_in_json(&text, found).map_err(|error| CommandError::new(status::SOFTWARE, error)),
+    }
 }
 
 /// Answers a question, with a progress bar if that takes long.

@@ -69,6 +69,9 @@ pub struct ReplyDetails {
     /// The answer to [`ExtendedRequest::InputsOfOthers`](crate::ExtendedRequest::InputsOfOthers). Nodes that didn't answer are missing.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub inputs: Vec<NodeInputs>,
+    /// The answer to [`ExtendedRequest::Evidence`](crate::ExtendedRequest::Evidence), the oldest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub evidence: Vec<crate::Evidence>,
 }
 
 /// Inputs of decisions that a node has on its disk.

@@ -50,6 +50,9 @@ pub enum ExtendedRequest {
         /// Its end.
         until: Option<i64>,
     },
+    /// What the nodes have found out about the latest failures, in the [details](crate::ReplyDetails) of a
+    /// [`Reply::Cib`](crate::Reply::Cib).
+    Evidence,
     /// Records a failure of a resource, so that the cluster recovers it: [`Reply::Changed`](crate::Reply::Changed).
     FailResource {
         /// The id of a primitive.
@@ -125,7 +128,7 @@ impl ExtendedRequest {
                 Request::Change { change: Change::Resource { resource, change: ResourceChange::Restart }, dry_run }
             }
             // This needs the right to read everything.
-            Self::Configurations | Self::InputsOfOthers { .. } => {
+            Self::Configurations | Self::InputsOfOthers { .. } | Self::Evidence => {
                 Request::Preview { change: Change::Cib(CibChange::Patch { xml: "<patch/>".to_owned(), base: None }) }
             }
             Self::FailResource { resource, node } => Request::Agent(AgentRequest::ClearFailCount { resource, node }),

@@ -98,7 +98,7 @@ fn may_launch(call: &AgentCall) -> bool {
     call.agent.class != AgentClass::Stonith && call.action != "stop" && changes_resource(&call.action, call.interval_ms)
 }
 
-fn unit_of(context: &Context, call: &AgentCall) -> Option<String> {
+pub(super) fn unit_of(context: &Context, call: &AgentCall) -> Option<String> {
     let is_unit = match call.agent.class {
         AgentClass::Service => context.settings.program(&call.agent).is_none(),
         class => class == AgentClass::Systemd,
@@ -127,7 +127,19 @@ impl Watcher {
         loop {
             let kind = match &self.unit {
                 Some(unit) => systemd.wait_until_inactive(unit).await.map_err(io::Error::other)?,
-                None => exits.processes.wait_for_exit(processes).await?,
+                None => {
+                    let (resource, evidence) = (&self.clues.resource, self.context.evidence.get());
+                    evidence.iter().for_each(|evidence| {
+                        evidence.note_processes(resource, processes.iter().map(|process| process.id).collect())
+                    });
+                    let exit = exits.processes.wait_for_exit(processes).await?;
+                    let kind = exit.kind();
+                    evidence
+                        .into_iter()
+                        .zip(exit.name)
+                        .for_each(|(evidence, name)| evidence.note_exit(resource, exit.process, name, exit.status));
+                    kind
+                }
             };
             let resource = self.clues.resource.clone();
             tracing::debug!(resource, ?kind, "a process or the unit of {resource} has exited");

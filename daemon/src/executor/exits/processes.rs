@@ -65,7 +65,7 @@ impl Processes {
     }
 
     /// Waits until one of these processes has exited. If there is none, that is for ever.
-    pub(super) async fn wait_for_exit(&self, processes: Vec<Process>) -> io::Result<ExitKind> {
+    pub(super) async fn wait_for_exit(&self, processes: Vec<Process>) -> io::Result<Exit> {
         let mut exits = JoinSet::new();
         for process in processes {
             let (descriptors, statuses) = (Arc::clone(&self.descriptors), self.statuses());
@@ -81,15 +81,30 @@ impl Processes {
     }
 }
 
-async fn exit_of(process: Process, statuses: Option<&Statuses>) -> io::Result<ExitKind> {
+/// The end of a process.
+pub(super) struct Exit {
+    pub(super) process: i32,
+    /// None if it had ended before its watch began.
+    pub(super) name: Option<String>,
+    pub(super) status: Option<ExitStatus>,
+}
+
+impl Exit {
+    pub(super) fn kind(&self) -> ExitKind {
+        self.status.map_or(ExitKind::Unknown, kind_of)
+    }
+}
+
+async fn exit_of(process: Process, statuses: Option<&Statuses>) -> io::Result<Exit> {
+    let unknown = Exit { process: process.id, name: ProcessInfo::name(process.id), status: None };
     let info = || ProcessInfo::of(process.id).filter(|info| info.started == process.started);
     let descriptor = match pidfd_open(Pid::from_raw(process.id).ok_or(Errno::INVAL)?, PidfdFlags::empty()) {
-        Err(Errno::SRCH) => return Ok(ExitKind::Unknown),
+        Err(Errno::SRCH) => return Ok(unknown),
         // It becomes readable at the exit, and is never read. Tokio has no safe way to wait for any descriptor.
         opened => pipe::Receiver::from_owned_fd_unchecked(opened?)?,
     };
     // Its number may have been reused since the search.
-    let Some(living) = info() else { return Ok(ExitKind::Unknown) };
+    let Some(living) = info() else { return Ok(unknown) };
     descriptor.readable().await?;
     // Only a zombie shows its status, so the parent may be quicker. To those who may not inspect it, it shows a success.
     let mut status = info().and_then(|zombie| zombie.exit_status).filter(|_| living.may_be_inspected);
@@ -102,7 +117,7 @@ async fn exit_of(process: Process, statuses: Option<&Statuses>) -> io::Result<Ex
     for _ in (0..REAPING.1).take_while(|_| info().is_some()) {
         sleep(REAPING.0).await;
     }
-    Ok(status.map_or(ExitKind::Unknown, kind_of))
+    Ok(Exit { status, ..unknown })
 }
 
 /// Many servers exit with an error status when they are asked to terminate, so such a status proves no crash.
@@ -141,7 +156,7 @@ mod tests {
             let info = std::iter::repeat_with(|| ProcessInfo::of(id).unwrap()).find(|info| info.may_be_inspected).unwrap();
             let let_go = async { drop(child.stdin.take()) };
             let (kind, ()) = tokio::join!(biased; exit_of(Process { started: info.started, id }, None), let_go);
-            assert_eq!(kind.unwrap(), expected, "{end}");
+            assert_eq!(kind.unwrap().kind(), expected, "{end}");
             child.wait().unwrap();
         }
     }

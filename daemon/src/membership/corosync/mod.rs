@@ -1,6 +1,7 @@
 //! Corosync: a process group for views and ordered messages, the quorum service, and the list of nodes in its map.
 
 mod event_queue;
+mod evidence_exchange;
 mod input_exchange;
 mod map;
 mod node;
@@ -176,6 +177,17 @@ impl Corosync {
         match InputExchange::join(self.id, name.to_owned(), inputs) {
             Ok(exchange) => Ok(Arc::new(exchange)),
             Err(source) => Err(CorosyncError::Refused { what: "exchange saved inputs", source }),
+        }
+    }
+
+    /// Keeps the evidence of the other nodes in a store, and returns the function that sends them this node's.
+    pub(crate) fn exchange_evidence(
+        &self,
+        store: Arc<crate::disk::EvidenceStore>,
+    ) -> Result<crate::executor::Sharing, CorosyncError> {
+        match evidence_exchange::join(self.id, store) {
+            Ok(send) => Ok(Box::new(send)),
+            Err(source) => Err(CorosyncError::Refused { what: "exchange evidence", source }),
         }
     }
 

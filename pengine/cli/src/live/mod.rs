@@ -6,6 +6,7 @@ mod compat;
 mod configure;
 pub(super) mod crm_mon;
 mod events;
+pub(super) mod evidence;
 mod fail_counts;
 mod fence;
 mod health;

@@ -198,7 +198,9 @@ fn of_extended(request: ExtendedRequest) -> (Ask, bool) {
         ExtendedRequest::RestartOn { resource, node, dry_run } => return (Ask::RestartOn { resource, node }, dry_run),
         ExtendedRequest::Refresh { resource, node } => Ask::Refresh { resource, node },
         // The core only checks the rights. The daemon adds the files.
-        ExtendedRequest::Configurations | ExtendedRequest::InputsOfOthers { .. } => Ask::Configurations,
+        ExtendedRequest::Configurations | ExtendedRequest::InputsOfOthers { .. } | ExtendedRequest::Evidence => {
+            Ask::Configurations
+        }
         ExtendedRequest::FailResource { resource, node } => Ask::FailResource { resource, node },
         ExtendedRequest::SetMatchingAttributes { pattern, value, node, lifetime } => {
             Ask::SetMatchingAttributes { pattern, value, node, lifetime }

@@ -5,6 +5,7 @@
 mod absent_remotes;
 mod bans;
 pub mod compat;
+mod evidence;
 mod failures;
 mod issue;
 mod levels;
@@ -20,6 +21,7 @@ use std::collections::BTreeSet;
 use pengine::wanted::{Hindrance, Shortfall, Wanted};
 use serde::{Deserialize, Serialize};
 
+pub use evidence::evidence_for;
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub use remedy::{Remedy, TERMINATE};

@@ -65,6 +65,11 @@ for file in /etc/corosync/corosync.conf /etc/default/pengined /etc/default/pengi
   [ ! -f "$file" ] || { mkdir -p ".${file%/*}" && sed 's/^\([[:space:]]*key[[:space:]]*:\).*/\1 ******/' "$file" >".$file"; }
 done
 
+# The evidence on failures, one file of the daemon in each line.
+for file in /var/lib/pengine/evidence/*.json; do
+  [ ! -f "$file" ] || { cat "$file" && echo; } >>evidence.txt
+done
+
 # The inputs of the span, and three before and after it. These show causes and outcomes.
 for directory in /var/lib/pengine/inputs /var/lib/pacemaker/pengine; do
   [ -d "$directory" ] || continue

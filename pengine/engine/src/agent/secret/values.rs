@@ -8,7 +8,7 @@ use super::{HIDDEN_VALUE, Secrecy, SecretNames};
 const SHORTEST_EMBEDDED: usize = 4;
 
 /// The secret values among the parameters of a call.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct SecretValues(Vec<String>);
 
 impl SecretValues {

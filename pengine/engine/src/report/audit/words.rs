@@ -174,11 +174,7 @@ impl Display for Assumption {
             Self::Tickets(tickets) => write!(f, "These tickets are granted to this site: {}.", listed(tickets, "tickets")),
             Self::FencingWorks => write!(f, "Each node can be fenced."),
             Self::FencingKeepsFailing(nodes) => {
-                write!(
-                    f,
-                    "The fencing of {} has failed, and keeps failing. --assume-fencing lets it succeed.",
-                    nodes.join(", ")
-                )
+                write!(f, "The fencing of {} has failed, and keeps failing. --assume-fencing lets it succeed.", nodes.join(", "))
             }
             Self::LostNodesAreOff => write!(
                 f,

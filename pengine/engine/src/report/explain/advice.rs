@@ -61,6 +61,9 @@ fn for_fact(fact: &Fact, troubles: &Troubles, tool: Tool) -> Vec<String> {
                 "check that the machine {resource} is up, that its remote daemon is running, and that the cluster nodes can reach it"
             )]
         }
+        Fact::Failure { resource, failure, .. } if failure.has_waited_in_vain => {
+            vec![format!("find out why the service of {resource} exits during its {}, and fix that", failure.operation)]
+        }
         Fact::Failure { resource, failure, .. } if failure.timeout_ms.is_some() => {
             vec![format!("find out why the {} of {resource} takes so long, or give it a longer timeout", failure.operation)]
         }

@@ -31,6 +31,7 @@ impl ExplainContext<'_, '_> {
             reason: entry.reason().map(str::to_owned),
             expires: at.filter(|_| timeout > 0).map(|at| at.saturating_add(timeout)),
             zone: run.cib.time_zone(),
+            has_waited_in_vain: false,
             execution,
             operation,
             at,

@@ -1,0 +1,225 @@
+//! Collects the evidence on a failed call before the recovery destroys it (EXEC-35).
+//!
+//! A file or a process may be on a disk that hangs. So each look runs in a thread of its own, and no call waits long for one.
+
+mod holders;
+mod inquiry;
+mod journal;
+mod lines;
+mod log_files;
+mod service_processes;
+mod watch;
+
+use std::collections::HashMap;
+use std::process::ExitStatus;
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, SystemTime};
+use std::{fmt, thread};
+
+use pengine::agent::SecretValues;
+use pengine_control::Evidence;
+use tokio::sync::oneshot;
+use tokio::time::{sleep, timeout};
+
+use self::inquiry::Inquiry;
+use self::watch::{Subject, Watch};
+use super::outcome::{CallOutcome, ocf_status};
+use crate::core::{AgentCall, AgentClass, CallEnd};
+use crate::disk::EvidenceStore;
+
+/// How long a call waits for a look. A recovery has two of these waits: after the failure, and before the start.
+const PATIENCE: Duration = Duration::from_millis(20);
+/// When the processes of a long call are first looked at. The pauses then double.
+const FIRST_LOOK: Duration = Duration::from_millis(500);
+const LONGEST_PAUSE: Duration = Duration::from_secs(8);
+
+/// Sends evidence to the other nodes.
+pub(crate) type Sharing = Box<dyn Fn(&Evidence) + Send + Sync>;
+
+/// What is known about one resource. The lock is held while a thread looks at its files.
+#[derive(Debug, Default)]
+struct Dossier {
+    watch: Mutex<Watch>,
+    /// This is apart from the watch, so that the daemon's own thread never waits for a lock that a disk holds up.
+    notes: Mutex<Notes>,
+}
+
+#[derive(Debug, Default)]
+struct Notes {
+    /// What the agent prints when all is well.
+    usual: lines::Usual,
+    /// The last watched process that has exited, with its name.
+    exit: Option<(i32, String, Option<ExitStatus>)>,
+    /// The last call was a failed monitor. Its repetitions would tell nothing new.
+    is_failing: bool,
+}
+
+pub(super) struct Collector {
+    node: String,
+    store: Arc<EvidenceStore>,
+    sharing: Option<Sharing>,
+    dossiers: Mutex<HashMap<String, Arc<Dossier>>>,
+}
+
+impl fmt::Debug for Collector {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.debug_struct("Collector").finish_non_exhaustive()
+    }
+}
+
+impl Dossier {
+    fn notes(&self) -> std::sync::MutexGuard<'_, Notes> {
+        self.notes.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Works on the watch in a thread, unless an earlier look still hangs. The receiver tells when that is done.
+    fn look(self: &Arc<Self>, work: impl FnOnce(&mut Watch) + Send + 'static) -> oneshot::Receiver<()> {
+        let ((done, is_done), dossier) = (oneshot::channel(), Arc::clone(self));
+        in_thread(move || {
+            dossier.with_watch(work);
+            // The call may have gone on.
+            let _ = done.send(());
+        });
+        is_done
+    }
+
+    fn with_watch<T>(&self, work: impl FnOnce(&mut Watch) -> T) -> Option<T> {
+        let pause = |_| thread::sleep(PATIENCE);
+        let mut attempts = (0..10).map(|attempt| self.watch.try_lock().map_err(|_| pause(attempt)));
+        attempts.find_map(Result::ok).map(|mut watch| work(&mut watch))
+    }
+}
+
+fn in_thread(work: impl FnOnce() + Send + 'static) {
+    if let Err(error) = thread::Builder::new().name("evidence".to_owned()).spawn(work) {
+        tracing::warn!("no evidence on failures can be collected: {error}");
+    }
+}
+
+impl Collector {
+    pub(super) fn new(node: String, sharing: Option<Sharing>, store: Arc<EvidenceStore>) -> Self {
+        Self { node, store, sharing, dossiers: Mutex::default() }
+    }
+
+    fn dossier(&self, resource: &str) -> Arc<Dossier> {
+        Arc::clone(self.dossiers.lock().unwrap_or_else(PoisonError::into_inner).entry(resource.to_owned()).or_default())
+    }
+
+    /// Runs a call, and collects the evidence if it fails. `defaults` are those of the agent's parameters.
+    pub(super) async fn follow(
+        self: &Arc<Self>,
+        call: &AgentCall,
+        unit: Option<String>,
+        defaults: Vec<(String, String)>,
+        secrets: &SecretValues,
+        work: impl Future<Output = CallOutcome>,
+    ) -> CallOutcome {
+        let (dossier, began) = (self.dossier(&call.resource), SystemTime::now());
+        let subject = Arc::new(Subject::of(call, unit, defaults));
+        let mut outcome = if call.action == "monitor" || call.agent.class == AgentClass::Stonith {
+            work.await
+        } else {
+            let own = Arc::clone(&subject);
+            let ready = dossier.look(move |watch| watch.begin(&own));
+            // Nothing waits for a stop but the start, which has a look of its own.
+            if call.action != "stop" {
+                drop(timeout(PATIENCE, ready).await);
+            }
+            tokio::select! {
+                outcome = work => outcome,
+                never = sample(&dossier, &subject) => match never {},
+            }
+        };
+        if has_failed(call, outcome.end, outcome.exit_status) {
+            let (inquiry, looked) = Inquiry::of(call, subject, began, &outcome, secrets, &dossier);
+            // Without a reason, the last line of the output is shown as one.
+            if outcome.reason.is_empty() {
+                dossier.notes().usual.trim(&mut outcome.output);
+            }
+            if let Some(inquiry) = inquiry {
+                let collector = Arc::clone(self);
+                in_thread(move || collector.keep(inquiry.carry_out(&collector.node, &dossier)));
+                drop(timeout(PATIENCE, looked).await);
+            }
+        } else if outcome.end == CallEnd::Exited {
+            note_success(call, &outcome, &dossier, subject);
+        }
+        outcome
+    }
+
+    /// Keeps what an agent on a remote node has said in a failed call.
+    #[cfg(feature = "remote")]
+    pub(super) fn note_remote_result(self: &Arc<Self>, call: &AgentCall, result: &crate::core::CallResult) {
+        let Some(node) = call.remote() else { return };
+        let dossier = self.dossier(&format!("{} on {node}", call.resource));
+        let mut notes = dossier.notes();
+        if !has_failed(call, result.end, result.exit_status) {
+            notes.is_failing = false;
+            return notes.usual.learn(&result.output);
+        }
+        if std::mem::replace(&mut notes.is_failing, call.interval_ms > 0) && call.interval_ms > 0 {
+            return;
+        }
+        let mut evidence =
+            inquiry::heading(node, call, SystemTime::now() - Duration::from_millis(result.exec_ms), SystemTime::now());
+        evidence.clues = lines::clues(&pengine_control::ClueSource::Agent, notes.usual.without(&result.output));
+        let collector = Arc::clone(self);
+        in_thread(move || collector.keep(evidence));
+    }
+
+    fn keep(&self, evidence: Evidence) {
+        self.sharing.iter().for_each(|share| share(&evidence));
+        if let Err(error) = self.store.keep(evidence) {
+            tracing::warn!("the evidence on a failure can't be saved: {error}");
+        }
+    }
+
+    /// These processes of a resource are watched for their exits.
+    pub(super) fn note_processes(&self, resource: &str, processes: Vec<i32>) {
+        self.dossier(resource).look(move |watch| watch.add_processes(&processes));
+    }
+
+    pub(super) fn note_exit(&self, resource: &str, process: i32, name: String, status: Option<ExitStatus>) {
+        self.dossier(resource).notes().exit = Some((process, name, status));
+    }
+}
+
+/// Looks at the processes of a call now and then, because they may be gone when it fails.
+async fn sample(dossier: &Arc<Dossier>, subject: &Arc<Subject>) -> std::convert::Infallible {
+    let mut pause = FIRST_LOOK;
+    loop {
+        sleep(pause).await;
+        let subject = Arc::clone(subject);
+        drop(dossier.look(move |watch| watch.sample(&subject)).await);
+        pause = LONGEST_PAUSE.min(pause * 2);
+    }
+}
+
+/// A later failure of a monitor is explained by what happens from now on.
+fn note_success(call: &AgentCall, outcome: &CallOutcome, dossier: &Arc<Dossier>, subject: Arc<Subject>) {
+    let mut notes = dossier.notes();
+    notes.usual.learn(&outcome.output);
+    notes.is_failing = false;
+    if outcome.exit_status != ocf_status::NOT_RUNNING && call.action != "stop" && call.agent.class != AgentClass::Stonith {
+        notes.exit = None;
+        let moment = watch::Moment::now();
+        dossier.look(move |watch| watch.note_health(&subject, moment));
+    }
+}
+
+/// Whether the cluster will take a result for a failure, as far as the call shows that.
+fn has_failed(call: &AgentCall, end: CallEnd, exit_status: i32) -> bool {
+    let may_be_stopped = call.action == "status"
+        || call.action == "monitor"
+            && (call.interval_ms == 0 || call.parameters.get("CRM_meta_role").is_some_and(|role| role == "Stopped"));
+    match end {
+        CallEnd::Cancelled => false,
+        CallEnd::Exited => match exit_status {
+            ocf_status::FINE => false,
+            ocf_status::NOT_RUNNING => !may_be_stopped,
+            ocf_status::PROMOTED | 190 | 191 => call.action != "monitor",
+            _ => true,
+        },
+        CallEnd::TimedOut | CallEnd::NotInstalled | CallEnd::Error => true,
+    }
+}

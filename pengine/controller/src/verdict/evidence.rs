@@ -1,0 +1,23 @@
+//! Chooses the evidence that belongs to a diagnosis.
+
+use pengine::explain::Diagnosis;
+use pengine_control::{ClueSource, Evidence};
+
+/// For how many failures evidence is shown.
+const MOST: usize = 2;
+
+/// The evidence on the failures that a diagnosis names, the newest first. `all` has the oldest first. A service often fails in the
+/// same way on each node, so only the last failure of each operation counts. The advice of the diagnosis is adapted to it.
+pub fn evidence_for<'e>(diagnosis: &mut Diagnosis, all: &'e [Evidence]) -> Vec<&'e Evidence> {
+    let mut chosen: Vec<&Evidence> = Vec::new();
+    for (resource, node, operation, at) in diagnosis.failures() {
+        if !chosen.iter().any(|known| known.resource == resource && known.operation == operation) {
+            chosen.extend(all.iter().rfind(|evidence| evidence.resource == resource && evidence.is_about(node, operation, at)));
+        }
+    }
+    chosen.truncate(MOST);
+    for evidence in chosen.iter().filter(|evidence| evidence.clues.iter().any(|clue| clue.source == ClueSource::Absence)) {
+        diagnosis.note_wait_in_vain(&evidence.resource, &evidence.operation);
+    }
+    chosen
+}
