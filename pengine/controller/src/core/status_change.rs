@@ -154,7 +154,7 @@ fn record_pending(section: &mut StatusSection<'_>, operation: &Operation, at: i6
     operation.launcher().into_iter().for_each(|launcher| section.set_launcher(history, launcher));
     let key = TransitionKey {
         action: Some(operation.number),
-        transition: i64::try_from(operation.transition).unwrap_or(i64::MAX),
+        transition: i64::from(operation.transition),
         expected: operation.expected,
         owner: &operation.owner,
     };

@@ -8,6 +8,9 @@ use crate::model::{Action, ActionKey, Places, Task};
 use crate::schedule::Schedule;
 use crate::transition::Transition;
 
+/// The numbers of actions, and the pairs of them that are ordered.
+type ActionsAndOrder = (BTreeSet<u32>, Vec<(u32, u32)>);
+
 /// The number of a step, and the index of a step that waits for it.
 pub type Precedence = (u32, usize);
 
@@ -53,7 +56,7 @@ impl Schedule<'_> {
 
     /// The numbers of the steps of [`Self::to_plan`], and its [orderings](Plan::orderings) as pairs of numbers. None if the transition
     /// needs neither, which is much cheaper to find out. Pacemaker's controller has no such orderings, and carries out futile stops.
-    pub(crate) fn filtered_plan(&self, is_own: bool) -> Option<(BTreeSet<u32>, Vec<(u32, u32)>)> {
+    pub(crate) fn filtered_plan(&self, is_own: bool) -> Option<ActionsAndOrder> {
         let has = |is_meant: &dyn Fn(&Action) -> bool| {
             self.selection.chosen.iter().map(|&id| &self.run[id]).any(|action| !action.pseudo && is_meant(action))
         };
