@@ -37,6 +37,7 @@
     <constraints>
       <rsc_colocation id="ip-with-writer" rsc="ip" with-rsc="mail-store" with-rsc-role="Promoted" score="INFINITY"/>
       <rsc_colocation id="ip-with-reader" rsc="ip" with-rsc="mail-store" with-rsc-role="Unpromoted" score="INFINITY"/>
+      <rsc_order id="ip-after-writer" first="mail-store" first-action="promote" then="ip" then-action="start"/>
     </constraints>
   </configuration>
   <status/>

@@ -5,6 +5,10 @@
 pub(crate) enum Need {
     /// Other services keep their data in it.
     Storage,
+    /// Its devices, `/dev/drbd*`, can be used only where it is promoted.
+    DrbdDevices,
+    /// It runs the lock manager of cluster file systems.
+    LockManager,
     /// As a promotable clone, it needs `notify=true`.
     Notifications,
     /// As a promotable clone, it needs a monitor for each role. Its monitors keep the promotion scores.
@@ -28,8 +32,8 @@ pub(crate) enum Need {
 }
 
 use Need::{
-    AnotherDevice, Cloned, Fencing, Freeze, NoMonitor, Notifications, Promotable, RepairAfterSwitchover, RoleMonitors, Storage,
-    Unfencing,
+    AnotherDevice, Cloned, DrbdDevices, Fencing, Freeze, LockManager, NoMonitor, Notifications, Promotable,
+    RepairAfterSwitchover, RoleMonitors, Storage, Unfencing,
 };
 
 /// The agents by their types.
@@ -49,9 +53,9 @@ const AGENTS: &[(&str, &[Need])] = &[
     ("sg_persist", &[Storage]),
     ("mpathpersist", &[Storage]),
     ("drbddisk", &[Storage]),
-    ("drbd", &[Storage, Promotable, Notifications, RoleMonitors]),
-    ("controld", &[Storage, Cloned, Freeze, Fencing]),
-    ("Dlm", &[Storage, Cloned, Freeze, Fencing]),
+    ("drbd", &[Storage, DrbdDevices, Promotable, Notifications, RoleMonitors]),
+    ("controld", &[Storage, LockManager, Cloned, Freeze, Fencing]),
+    ("Dlm", &[Storage, LockManager, Cloned, Freeze, Fencing]),
     ("lvmlockd", &[Storage, Cloned]),
     ("clvm", &[Storage, Cloned]),
     ("ping", &[Cloned]),

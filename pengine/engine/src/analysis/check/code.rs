@@ -140,11 +140,11 @@ codes! {
      constraint controls when a resource starts, not where, so the resource may start on a node with an unpromoted instance. Add \
      a colocation with the promoted role: with-rsc-role=\"Promoted\". If the resource may run anywhere, because it uses \
      the promoted instance over the network, no change is needed.";
-    /// A resource is placed with a promoted instance, but waits only for its start.
+    /// A resource is placed with a promoted instance, but doesn't wait for the promotion.
     StartBeforePromotion, "start-before-promotion", Warning,
-    "A colocation places a resource where another one is promoted, but the order between the two waits only for the start of the \
-     other one. So the resource may start before the promotion, for example mount a device that can't be written yet. Set \
-     first-action=\"promote\" and then-action=\"start\" in the order.";
+    "A colocation places a resource where another one is promoted, but no order makes it wait for the promotion. So the \
+     resource may start too early, and for example mount a device that can't be written yet. The two need an order with \
+     first-action=\"promote\" and then-action=\"start\".";
     /// Ordered clones wait for all instances of each other.
     NoInterleave, "no-interleave", Warning,
     "A clone starts after another clone, and doesn't have the meta-attribute interleave=true. So each of its instances waits for all \

@@ -4,7 +4,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::collector::FindingCollector;
 use crate::cib::{ElementRef, Score};
-use crate::model::{Cluster, Colocation, Kind, NodeId, ResourceId, SchedulerState, Task};
+use crate::model::{Cluster, Colocation, Kind, NodeId, ResourceId, Role, SchedulerState, Task};
 use crate::read::constraints::expand::{ConstraintEnd, EndTarget, OptionalBool, ResourceSet};
 use crate::read::constraints::order::kind::OrderKind;
 use crate::read::constraints::{Constraint, expand};
@@ -57,10 +57,41 @@ impl<'r> ConstraintView<'r> {
         self.colocations().filter(is_plain)
     }
 
+    /// The outermost resources that any chain of orders puts after an action of these outermost ones.
+    pub(super) fn ordered_after(&self, firsts: &FxHashSet<ResourceId>, task: Task) -> FxHashSet<ResourceId> {
+        let ends = |order: &Order| (self.cluster.top_of(order.first.0), self.cluster.top_of(order.then.0));
+        let direct = self.orders.iter().filter(|order| order.first.1 == task).map(ends);
+        reach(direct.filter(|(first, _)| firsts.contains(first)).map(|(_, then)| then), self.orders.iter().map(ends))
+    }
+
+    /// The outermost resources that any chain of colocations joins with a role of these outermost ones.
+    pub(super) fn colocated_with(&self, primaries: &FxHashSet<ResourceId>, role: Role) -> FxHashSet<ResourceId> {
+        let attracting = || self.colocations().filter(|at| at.score > Score::ZERO);
+        let sides = |at: &Colocation| {
+            let (primary, dependent) = (self.cluster.top_of(at.primary), self.cluster.top_of(at.dependent));
+            [(primary, at.primary_role, dependent), (dependent, at.dependent_role, primary)]
+        };
+        let direct = attracting().flat_map(sides).filter(|(own, own_role, _)| primaries.contains(own) && *own_role == Some(role));
+        let links = attracting().flat_map(sides).filter(|(own, ..)| !primaries.contains(own));
+        reach(direct.map(|(.., other)| other), links.map(|(own, _, other)| (own, other)))
+    }
+
     /// Whether a resource runs on one node at most: it is no clone or bundle, nor part of one.
     pub(super) fn is_single(&self, resource: ResourceId) -> bool {
         self.cluster.ancestry(resource).all(|at| matches!(self.cluster[at].kind, Kind::Primitive | Kind::Group(_)))
     }
+}
+
+/// Some resources, and all that links lead to from them.
+fn reach(from: impl Iterator<Item = ResourceId>, links: impl Iterator<Item = (ResourceId, ResourceId)>) -> FxHashSet<ResourceId> {
+    let mut next: FxHashMap<ResourceId, Vec<ResourceId>> = FxHashMap::default();
+    links.for_each(|(one, other)| next.entry(one).or_default().push(other));
+    let (mut waiting, mut found) = (Vec::from_iter(from), FxHashSet::default());
+    while let Some(resource) = waiting.pop() {
+        found.insert(resource);
+        waiting.extend(next.remove(&resource).unwrap_or_default());
+    }
+    found
 }
 
 /// The scores of location constraints without rules and roles: resource, node, id of the constraint, and score.

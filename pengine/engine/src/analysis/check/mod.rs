@@ -31,6 +31,7 @@ mod promotions;
 mod references;
 mod rule_names;
 mod schema;
+mod storage;
 mod structure;
 mod times;
 mod utilization;
@@ -121,6 +122,7 @@ fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollec
     partners::check(&mut collector, &view);
     orders::check(&mut collector, &view);
     promotions::check(&mut collector, &view);
+    storage::check(&mut collector, &view);
     clones::check(&mut collector, &view);
     clones::check_names(&mut collector);
     // This comes last, because it changes the scores of the resources.

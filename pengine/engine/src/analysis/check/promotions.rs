@@ -1,5 +1,6 @@
 //! Finds resources that follow a promotion in time but not in place, or in place but not in time.
 
+use petgraph::unionfind::UnionFind;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::Code;
@@ -10,7 +11,34 @@ use crate::model::{ResourceId, Role, Task};
 pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>) {
     check_places(collector, view);
     check_times(collector, view);
+    check_missing_orders(collector, view);
     check_promotable(collector, view);
+}
+
+/// Finds resources that are placed with a promoted instance, and wait for nothing of it.
+fn check_missing_orders(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>) {
+    let cluster = view.cluster;
+    let with_promoted = view.colocations().filter(|at| at.score.is_infinite() && at.primary_role == Some(Role::Promoted));
+    let mut with_promoted =
+        with_promoted.filter(|at| view.is_single(at.dependent) && cluster.is_promotable(at.primary)).peekable();
+    if with_promoted.peek().is_none() {
+        return;
+    }
+    // An order of any kind shows that somebody has thought about it, and a chain of them may have the same effect.
+    let mut ordered = UnionFind::new(cluster.resources.len());
+    for order in &view.orders {
+        ordered.union(cluster.top_of(order.first.0).index(), cluster.top_of(order.then.0).index());
+    }
+    for colocation in with_promoted {
+        let is_ordered = ordered.equiv(cluster.top_of(colocation.primary).index(), cluster.top_of(colocation.dependent).index());
+        let Some(element) = collector.element(&colocation.id).filter(|_| !is_ordered) else { continue };
+        let (primary, dependent) = (&cluster[colocation.primary].id, &cluster[colocation.dependent].id);
+        let message = format!(
+            "{dependent} needs the promoted {primary}, but may start before the promotion; add an order that starts {dependent} \
+             after the promotion of {primary}"
+        );
+        collector.note(Code::StartBeforePromotion, element, "", message);
+    }
 }
 
 /// Finds constraints on the promotion of a resource that is never promoted.
