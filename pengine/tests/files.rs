@@ -98,3 +98,45 @@ fn a_resource_that_is_active_twice_names_its_nodes_once() {
     let words = ["simulate", "-S", "-x", "status-active-twice.xml", "-t", "2026-11-24 12:00:00"];
     assert_says(&words, 0, &["FAILED [ node1 node2 ]"]);
 }
+
+#[test]
+fn a_user_of_storage_needs_constraints_on_what_provides_it() {
+    assert_says(&["check", "check-drbd-user-unconstrained.crm"], 1, &["lun uses /dev/drbd0", "1 warning"]);
+    assert_says(&["check", "check-gfs2-without-order.crm"], 1, &["shared mounts gfs2", "1 warning"]);
+    assert_says(&["check", "check-primary-without-order.crm"], 1, &["start-before-promotion", "1 warning"]);
+    assert_says(&["check", "explain-healthy-drbd.crm"], 0, &["nothing found"]);
+}
+
+#[test]
+fn a_mistake_is_reported_once() {
+    let output = assert_says(&["check", "check-said-twice.crm"], 1, &["misplaced-setting"]);
+    assert_eq!(output.matches("is a meta-attribute").count(), 1, "{output}");
+}
+
+#[test]
+fn a_file_without_state_blames_no_node_and_no_agent() {
+    let output = assert_says(&["explain", "vip", "explain-without-status.xml"], 0, &["has no live state", "will be started on"]);
+    assert!(!output.contains("offline"), "{output}");
+    let output = assert_says(&["explain", "files", "explain-healthy-drbd.crm"], 0, &["has no live state", "files is started on"]);
+    assert!(!output.contains("master-disk"), "{output}");
+}
+
+#[test]
+fn the_live_cib_of_a_sosreport_is_read() {
+    let folder = tempfile::tempdir().unwrap();
+    let archive = folder.path().join("sosreport.tar.gz");
+    let files = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/files");
+    assert!(Command::new("tar").arg("-czf").arg(&archive).arg("sosreport").current_dir(files).status().unwrap().success());
+    for report in ["sosreport", archive.to_str().unwrap()] {
+        assert_says(&["explain", "vip", report], 0, &["oak/cib.xml.live", "vip is started on oak"]);
+        assert_says(&["simulate", "-R", "-x", report], 0, &["oak/cib.xml.live", "Started oak"]);
+    }
+}
+
+#[test]
+fn a_script_a_wrapped_line_and_a_log_get_advice() {
+    assert_says(&["check", "paste-script.txt"], 2, &["this is a shell script"]);
+    assert_says(&["check", "paste-wrapped.txt"], 2, &["end that one with a backslash"]);
+    assert_says(&["check", "paste-log-with-input.txt"], 2, &["this is a log", "pe-warn-0.bz2"]);
+    assert_says(&["history", "paste-log-with-input.txt"], 65, &["this is a log", "pe-warn-0.bz2"]);
+}

@@ -29,13 +29,6 @@ macro_rules! answer_text {
 }
 pub(super) use answer_text;
 
-/// Reads a CIB, and makes settings with the effective time.
-pub(super) fn read(source: &Source, datetime: Option<&str>) -> Result<(Cib, Settings), CommandError> {
-    let mut cib = source.read()?;
-    let settings = settings(source, &mut cib, datetime);
-    Ok((cib, settings))
-}
-
 /// The settings for a CIB from this source, with the effective time.
 pub(super) fn settings(source: &Source, cib: &mut Cib, datetime: Option<&str>) -> Settings {
     cib.note_given_time(datetime);

@@ -66,13 +66,14 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
     let unreadable = |failure: CommandError| CommandError { status: UNREADABLE, ..failure };
     let text = source.read_text_or_bundle().map_err(unreadable)?;
     let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };
-    let cib = source.parse_excerpt(text.clone()).map_err(unreadable)?;
+    let refused = |errors: Vec<_>| unreadable(source.language_failure(&text, &errors));
+    let in_language = is_language(&text).then(|| check_language(&text, real_now())).transpose().map_err(refused)?;
+    let reported: Vec<usize> = in_language.iter().flat_map(|found| &found.findings).map(|at| at.place.span.start).collect();
+    let cib = source.parse_checked(text.clone(), &reported).map_err(unreadable)?;
     let now = EffectiveTime::of(&cib, None, real_now()).now;
-    let found = if is_language(&text) {
-        let refused = |errors: Vec<_>| unreadable(source.language_failure(&text, &errors));
-        check_language(&text, now).map_err(refused)?
-    } else {
-        check_parsed(&text, &cib, now).map_err(|error| CommandError::new(status::SOFTWARE, error))?
+    let found = match in_language {
+        Some(found) => found,
+        None => check_parsed(&text, &cib, now).map_err(|error| CommandError::new(status::SOFTWARE, error))?,
     };
     write(match args.output_as {
         Format::Text => text_report(&text, &source.name(), &found, if args.all { usize::MAX } else { SHOWN_OF_A_KIND }),

@@ -21,7 +21,7 @@ use super::live::evidence;
 use super::output::print_warning;
 use super::parallel::progress_bar;
 use super::socket::SocketArg;
-use super::{CommandError, status};
+use super::{CommandError, stateless, status};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -160,7 +160,9 @@ impl From<Program> for Tool {
 
 /// Prints an explanation. Returns the exit status.
 pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandError> {
-    let read = |source: &Source| answer::read(source, args.set_datetime.as_deref());
+    // An expectation lets the agents run by itself, and the other questions are about the first transition.
+    let lets_agents_run = args.expect.is_empty() && args.action.is_none() && args.diff.is_none();
+    let read = |source: &Source| stateless::read(source, args.set_datetime.as_deref(), lets_agents_run);
     let (resource, source) = args.question(socket)?;
     let (cib, settings) = read(&source)?;
     let (node, format) = (args.node.as_deref(), args.output_as);

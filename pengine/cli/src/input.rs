@@ -10,13 +10,16 @@ use pengine::cib::EditableCib;
 use pengine::crm_language::{LanguageError, is_language, parse, put_nodes_online};
 use pengine::{Cib, CibError};
 use pengine_host::files::ReadError;
-use pengine_host::pacemaker::Report;
+use pengine_host::pacemaker::{Report, SavedInput};
 use pengine_host::time_zone::with_assumed_zone;
 
 use super::output::{print_note, print_warning};
 use super::pasted::{ForeignText, is_lone_configuration, tidy, whole_cib};
 use super::socket::SocketArg;
 use super::{CommandError, language_errors, running_cluster, status};
+
+/// How many of the saved inputs in a log are named.
+const NAMED_INPUTS: usize = 3;
 
 /// The CIB that a command reads.
 #[derive(Debug, Args)]
@@ -110,6 +113,11 @@ impl Source {
         matches!(self, Self::File(path) if pengine_host::files::is_packed(path))
     }
 
+    /// Whether it may be a support bundle or another report, packed or not.
+    pub(super) fn is_report(&self) -> bool {
+        matches!(self, Self::File(path) if Report::is_archive(path) || path.is_dir())
+    }
+
     /// Whether private parameters may be missing: a saved CIB may be sanitized, the running cluster's is not (SIM-13).
     pub(super) fn may_be_sanitized(&self) -> bool {
         !matches!(self, Self::RunningCluster { .. })
@@ -147,17 +155,23 @@ impl Source {
     pub(super) fn parse(&self, text: impl Into<String>) -> Result<Cib, CommandError> {
         let hint =
             || print_warning(format!("{} names no nodes, so nothing can run; add lines such as 'node alice'", self.name()));
-        self.parse_or_hint(text.into(), hint)
+        self.parse_or_hint(text.into(), &[], hint)
     }
 
     /// The same for a command that can do without nodes.
     pub(super) fn parse_excerpt(&self, text: String) -> Result<Cib, CommandError> {
-        self.parse_or_hint(text, || ())
+        self.parse_or_hint(text, &[], || ())
     }
 
-    fn parse_or_hint(&self, text: String, without_nodes: impl FnOnce()) -> Result<Cib, CommandError> {
+    /// The same without warnings about the words that begin at these bytes.
+    pub(super) fn parse_checked(&self, text: String, reported: &[usize]) -> Result<Cib, CommandError> {
+        self.parse_or_hint(text, reported, || ())
+    }
+
+    fn parse_or_hint(&self, text: String, reported: &[usize], without_nodes: impl FnOnce()) -> Result<Cib, CommandError> {
         let mut cib = if is_language(&text) {
-            let (cib, warnings) = parse(&text).map_err(|errors| self.language_failure(&text, &errors))?;
+            let (cib, mut warnings) = parse(&text).map_err(|errors| self.language_failure(&text, &errors))?;
+            warnings.retain(|warning| !reported.contains(&warning.span.start));
             language_errors::warn(&text, &self.name(), &warnings);
             cib
         } else if is_lone_configuration(&text) || ForeignText::of(&text).is_some() {
@@ -177,7 +191,7 @@ impl Source {
         if is_language(text) {
             parse(text).map(|(cib, _)| cib).map_err(|errors| self.language_failure(text, &errors))
         } else if let Some(foreign) = ForeignText::of(text) {
-            Err(self.failure(foreign))
+            Err(self.foreign_failure(foreign, text))
         } else if is_lone_configuration(text) {
             EditableCib::parse(&whole_cib(text)).map_err(|error| self.failure(error))
         } else {
@@ -188,11 +202,16 @@ impl Source {
     /// The same as [`Self::read_text`], or the CIB in a support bundle. Its passwords are masked, so it is only for looking at.
     pub(super) fn read_text_or_bundle(&self) -> Result<String, CommandError> {
         match self {
-            Self::File(path) if Report::is_archive(path) => {
-                let missing =
-                    || ReadError::from(io::Error::other("this archive has no cib.xml; 'pengine history' reads its saved inputs"));
-                Report::cib_in(path).and_then(|text| text.ok_or_else(missing)).map_err(|error| self.failure(error))
-            }
+            Self::File(path) if self.is_report() => match Report::named_cib_in(path).map_err(|error| self.failure(error))? {
+                Some((file, text)) => {
+                    print_note(format!("reading {}", file.display()));
+                    Ok(text)
+                }
+                None if path.is_dir() => Err(self.failure(ReadError::Folder)),
+                None => Err(self.failure(ReadError::from(io::Error::other(
+                    "this archive has no cib.xml; 'pengine history' reads its saved inputs",
+                )))),
+            },
             _ => self.read_text(),
         }
     }
@@ -215,6 +234,19 @@ impl Source {
     /// Reports the errors of a text in the configuration language. A status that begins with `Node List:` only looks like one.
     pub(super) fn language_failure(&self, text: &str, errors: &[LanguageError]) -> CommandError {
         ForeignText::of(text).map_or_else(|| language_errors::report(text, &self.name(), errors), |foreign| self.failure(foreign))
+    }
+
+    /// Says what a text of another kind is, and which saved inputs a log names.
+    pub(super) fn foreign_failure(&self, foreign: ForeignText, text: &str) -> CommandError {
+        let words =
+            text.split_whitespace().filter(|word| foreign == ForeignText::Log && SavedInput::of(Path::new(word)).is_some());
+        let mut newest: Vec<&str> = words.rev().take(NAMED_INPUTS).collect();
+        newest.reverse();
+        let mut failure = self.failure(foreign);
+        if !newest.is_empty() {
+            failure.message += &format!(". The last ones in this log: {}", newest.join(", "));
+        }
+        failure
     }
 
     fn failure(&self, error: impl Into<InputError>) -> CommandError {

@@ -26,6 +26,7 @@ mod running_cluster;
 mod shell;
 mod simulate;
 mod socket;
+mod stateless;
 mod test;
 mod time;
 mod word_order;

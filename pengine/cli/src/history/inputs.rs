@@ -12,6 +12,7 @@ use pengine_host::pacemaker::{DAEMON_INPUTS, FoundInput, Report, SAVED_INPUTS, n
 use super::super::input::Source;
 use super::super::live::other_inputs::{OtherInputs, other_inputs, present_cib};
 use super::super::output::print_warning;
+use super::super::pasted::ForeignText;
 use super::super::socket::{SocketArg, user_state_folder};
 use super::super::{CommandError, real_now, status};
 
@@ -34,7 +35,10 @@ pub(super) fn find(
     let Some(path) = path else { return of_this_cluster(socket, since, until) };
     let report = Report::read(path).map_err(|error| unreadable(path, &error))?;
     let mut problems: Vec<CommandError> = report.unreadable.iter().map(|(path, error)| unreadable(path, error)).collect();
-    let fatal = if report.inputs.is_empty() { Some(problems.pop().unwrap_or_else(|| has_no_inputs(path))) } else { None };
+    let fatal = report.inputs.is_empty().then(|| {
+        let last = problems.pop();
+        refusal_of_log(path).or(last).unwrap_or_else(|| has_no_inputs(path))
+    });
     problems.iter().for_each(|problem| print_warning(&problem.message));
     fatal.map_or_else(|| Ok(near(report.inputs, since, until)), Err)
 }
@@ -100,6 +104,12 @@ fn of_other_nodes(socket: &SocketArg, since: Option<i64>, until: Option<i64>) ->
         print_warning(format_args!("{node} has sent only its newest inputs; use --until to see older ones"));
     }
     found
+}
+
+/// The error for a file that is a log. A file that can't be read as a text is none.
+fn refusal_of_log(path: &Path) -> Option<CommandError> {
+    let text = path.is_file().then(|| pengine_host::files::read(path).ok())??;
+    ForeignText::of(&text).filter(|&kind| kind == ForeignText::Log).map(|log| Source::of(path).foreign_failure(log, &text))
 }
 
 fn unreadable(path: &Path, error: &io::Error) -> CommandError {

@@ -98,7 +98,8 @@ fn execute(args: &SimulateArgs, as_document: bool, socket: &SocketArg, then: The
         print_warning(format!("--op-fail: '{name}' doesn't end with an operation such as _start or _monitor, so nothing fails"));
     }
     let source = args.source(socket)?;
-    let text = source.read_text()?;
+    // A report has masked passwords, and must not be overwritten.
+    let text = if args.in_place { source.read_text()? } else { source.read_text_or_bundle()? };
     let is_xml = !is_language(&text) && !is_lone_configuration(&text);
     if args.in_place && !is_xml {
         let reason = format_args!("--in-place would replace the text in {} by XML; use --save-output FILE", source.name());

@@ -14,6 +14,15 @@ fn shown(word: &str) -> String {
     }
 }
 
+/// What may be meant by a word that is no command. Mail programs wrap long lines, so that one begins with a parameter.
+fn instead_of_command(word: &str, nearest: Option<&str>) -> String {
+    if word.contains('=') {
+        "; if this line continues the one before it, end that one with a backslash".to_owned()
+    } else {
+        suggestion(nearest)
+    }
+}
+
 /// An error or a warning about a text, with its place.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}, column {column}: {problem}")]
@@ -163,7 +172,7 @@ impl fmt::Display for Choice {
 pub enum Problem {
     #[error("the quotation mark {mark} is not closed in this line")]
     OpenQuote { mark: char },
-    #[error("there is no command '{shown}'{}", suggestion(nearest.as_deref()), shown = shown(word))]
+    #[error("there is no command '{shown}'{}", instead_of_command(word, nearest.as_deref()), shown = shown(word))]
     UnknownCommand { word: String, nearest: Option<String> },
     #[error("this is a crm shell command, not part of a configuration; leave out '{word}'")]
     ShellCommand { word: String },

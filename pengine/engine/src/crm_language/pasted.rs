@@ -26,6 +26,8 @@ pub enum ForeignText {
         "this is a file for Ansible; run it, then run 'pcs cluster cib >cib.xml' on the cluster, and pass that file to pengine"
     )]
     Ansible,
+    #[error("this is a shell script; run it, then run 'cibadmin --query >cib.xml' on the cluster, and pass that file to pengine")]
+    Script,
     #[error("the input contains no commands, only comments and prompts; if a leading '#' is a shell prompt, remove it")]
     NoCommands,
 }
@@ -57,6 +59,8 @@ impl ForeignText {
             Some(Self::PcsConfig)
         } else if text.lines().any(calls_pcs) {
             Some(Self::PcsCommands)
+        } else if text.starts_with("#!") {
+            Some(Self::Script)
         } else {
             parse(text).is_ok().then_some(Self::NoCommands)
         }

@@ -27,6 +27,31 @@ fn allowance_for(size: u64) -> Arc<AtomicU64> {
     Arc::new(AtomicU64::new(size.saturating_mul(LARGEST_RATIO).saturating_add((LARGEST_INPUT_MIB as u64) << 20)))
 }
 
+/// The file in which `crm_report` saves the CIB with its status. Its `cib.xml` is the file from the disk, which has none.
+const LIVE_CIB: &str = "cib.xml.live";
+/// How deep that file lies in a sosreport.
+const DEEPEST_CIB: usize = 6;
+
+/// The nearest live CIB in a folder that is not empty. Links are not followed.
+fn live_cib_below(folder: &Path) -> io::Result<Option<PathBuf>> {
+    let mut folders = vec![folder.to_owned()];
+    for _ in 0..DEEPEST_CIB {
+        let mut entries = Vec::new();
+        for folder in folders.drain(..) {
+            entries.extend(fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?);
+        }
+        entries.sort_by_cached_key(fs::DirEntry::path);
+        for entry in entries {
+            let kind = entry.file_type()?;
+            if kind.is_file() && entry.file_name() == LIVE_CIB && entry.metadata()?.len() > 0 {
+                return Ok(Some(entry.path()));
+            }
+            folders.extend(kind.is_dir().then(|| entry.path()));
+        }
+    }
+    Ok(None)
+}
+
 /// The file of an input in an archive.
 #[derive(Debug)]
 struct Archived {
@@ -161,10 +186,24 @@ impl Report {
     ///
     /// [`ReadError`].
     pub fn cib_in(path: &Path) -> Result<Option<String>, ReadError> {
-        let mut members = archive::read(&mut File::open(path)?, path, LIMITS, |path| path.ends_with("cib.xml"))?;
+        Ok(Self::named_cib_in(path)?.map(|(_, text)| text))
+    }
+
+    /// The same with its path. The report may be unpacked, if it is one of `crm_report`.
+    ///
+    /// # Errors
+    ///
+    /// [`ReadError`].
+    #[doc(hidden)]
+    pub fn named_cib_in(path: &Path) -> Result<Option<(PathBuf, String)>, ReadError> {
+        if path.is_dir() {
+            return live_cib_below(path)?.map(|file| files::read(&file).map(|text| (file, text))).transpose();
+        }
+        let is_cib = |path: &Path| path.ends_with("cib.xml") || path.ends_with(LIVE_CIB);
+        let mut members = archive::read(&mut File::open(path)?, path, LIMITS, is_cib)?;
         let found = members.wanted.into_iter().filter(|member| !member.content.is_empty());
-        match found.min_by_key(|member| member.path.components().count()) {
-            Some(member) => files::text(member.content).map(Some),
+        match found.min_by_key(|member| (!member.path.ends_with(LIVE_CIB), member.path.components().count())) {
+            Some(member) => Ok(Some((member.path, files::text(member.content)?))),
             None => members.damaged.pop().map_or(Ok(None), |(_, error)| Err(error.into())),
         }
     }

@@ -134,6 +134,13 @@ impl Audit {
         }
     }
 
+    /// The stable state that the scenarios begin with, and what is assumed for it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn assumed_state(&self) -> (&Cib, &[Assumption]) {
+        (&self.cib, &self.assumptions)
+    }
+
     /// Gaps in the configuration that may do harm even if no scenario shows it.
     #[must_use]
     pub fn caveats(&self) -> &[Caveat] {
