@@ -4,12 +4,15 @@ use std::collections::HashMap;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use pengine::cib::TimeZone;
+use pengine::history::LogEntry;
 use pengine_control::{Event as ClusterEvent, Reply, Version};
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, sleep_until};
 
 use crate::alerts::Alert;
-use crate::core::{AgentCall, Attributes, CallId, ChannelEvent, Now, ProcessExit, RequestId, Step, Tickets, TransitionInput};
+use crate::core::{
+    ActionLogger, AgentCall, Attributes, CallId, ChannelEvent, Now, ProcessExit, RequestId, Step, Tickets, TransitionInput,
+};
 use crate::inbox::{InboxReceiver, Input};
 use crate::node::{Memo, Node, NodeEffect, NodeEvent, Reliability};
 use crate::observability::{Notifier, Reloader, Signal, Signals, Watchdog, event_log};
@@ -58,6 +61,9 @@ pub trait EffectHandler {
     /// Keeps the memo for the next run of the daemon, before it returns.
     #[doc(hidden)]
     fn keep_memo(&mut self, _memo: &Memo) {}
+    /// Adds entries to the action log.
+    #[doc(hidden)]
+    fn log_actions(&mut self, _entries: Vec<LogEntry>) {}
     /// Notes whether sbd may keep the machine running.
     #[doc(hidden)]
     fn note_fitness(&mut self, _is_fit: bool) {}
@@ -138,6 +144,8 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
             is_stopping: false,
             ended: None,
         };
+        // This switches the logger on before the first event.
+        running.parts.node.action_logger();
         let mut zone = crate::time_zone::follow();
         running.set_time_zone(&zone.borrow_and_update());
         let mut exits = running.parts.effect_handler.take_exits();
@@ -279,6 +287,9 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
     fn handle_effects(&mut self, effects: Vec<NodeEffect>) {
         if let Some(memo) = self.parts.node.take_memo() {
             self.parts.effect_handler.keep_memo(&memo);
+        }
+        if let Some(entries) = self.parts.node.action_logger().map(ActionLogger::take).filter(|entries| !entries.is_empty()) {
+            self.parts.effect_handler.log_actions(entries);
         }
         effects.into_iter().for_each(|effect| self.handle_effect(effect));
     }

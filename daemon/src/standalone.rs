@@ -9,8 +9,8 @@ use pengine_controller::{Controller, Input, Output};
 
 use crate::alerts::{self, Alerts};
 use crate::core::{
-    Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, NodeMemo, Now, ProcessExit, RequestId,
-    RequestSource, ResumeState, Settings, StateChange, Step, Takeover, Tickets, metric,
+    ActionLogger, Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, NodeMemo, Now,
+    ProcessExit, RequestId, RequestSource, ResumeState, Settings, StateChange, Step, Takeover, Tickets, metric,
 };
 use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
@@ -27,6 +27,8 @@ pub struct StandaloneNode {
     /// What follows from the memo of a crashed daemon. It waits until the node is a member.
     resumed: Vec<WorkerEffect>,
     alerts: Alerts,
+    /// None if nobody takes its entries.
+    logger: Option<ActionLogger>,
     shutdown_timeout: ShutdownTimeout,
     /// The daemon ends and leaves its services running. Nothing new starts.
     leaves_services: bool,
@@ -51,6 +53,7 @@ impl StandaloneNode {
             memo,
             resumed: Vec::new(),
             alerts: Alerts::default(),
+            logger: None,
             shutdown_timeout: ShutdownTimeout::default(),
             leaves_services: false,
             banishment: None,
@@ -115,6 +118,7 @@ impl StandaloneNode {
             }
             CoreOutput::Save { version, xml } => effects.push(NodeEffect::Save { version, xml }),
             CoreOutput::Publish(event) => {
+                self.logger.iter_mut().for_each(|logger| logger.note_event(&event));
                 let alerts = alerts::of_event(&self.name, self.document().cib(), now, &event);
                 effects.extend(alerts.into_iter().map(Box::new).map(NodeEffect::Alert));
                 effects.push(NodeEffect::Publish(event));
@@ -124,13 +128,17 @@ impl StandaloneNode {
                 self.memo.end();
                 effects.extend([NodeEffect::KeepAttributes(Attributes::default()), NodeEffect::Exit])
             }
-            CoreOutput::Share(change) => self.memo.note_shared_change(&change),
+            CoreOutput::Share(change) => {
+                self.memo.note_shared_change(&change);
+                self.logger.iter_mut().for_each(|logger| logger.note_shared_change(now.epoch_s, &change));
+            }
             CoreOutput::Command(_) | CoreOutput::ReportHandled { .. } | CoreOutput::Adopted(_) | CoreOutput::Abandoned(_) => {}
         }
     }
 
     fn handle_state_change(&mut self, now: Now, change: &StateChange, effects: &mut Vec<NodeEffect>) {
         self.memo.note_state_change(change);
+        self.logger.iter_mut().for_each(|logger| logger.note_state_change(now.epoch_s, change));
         let document = self.controller.core().document();
         let alerts = self.alerts.of_state_change(&self.name, document.cib(), now, change);
         effects.extend(alerts.into_iter().map(Box::new).map(NodeEffect::Alert));
@@ -216,6 +224,10 @@ impl Node for StandaloneNode {
         *self.controller.core_mut() = core;
         self.resumed = self.controller.hosts_mut().flat_map(|host| host.resume(now, memo.node.operations.clone())).collect();
         self.memo = MemoWriter::new(&settings, Some(memo));
+    }
+
+    fn action_logger(&mut self) -> Option<&mut ActionLogger> {
+        Some(self.logger.get_or_insert_with(|| ActionLogger::new(self.settings.node.clone())))
     }
 
     fn take_memo(&mut self) -> Option<Memo> {

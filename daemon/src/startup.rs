@@ -8,6 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use clap::{CommandFactory, Parser};
+use pengine::history::LogEntry;
 use pengine::{Cib, CibError};
 use pengine_control::{Version, exit_status};
 use tokio::sync::oneshot;
@@ -24,8 +25,8 @@ use crate::core::{AgentCall, Attributes, Banishment, CallId, Member, Settings, T
 #[cfg(feature = "corosync")]
 use crate::core::{CorosyncState, StartState};
 use crate::disk::{
-    self, Archive, CibFile, Disk, EvidenceStore, InstanceStore, Lock, PacemakerFile, RuntimeChange, RuntimeFile, RuntimeWriter,
-    Store,
+    self, ActionLogWriter, Archive, CibFile, Disk, EvidenceStore, InstanceStore, Lock, PacemakerFile, RuntimeChange, RuntimeFile,
+    RuntimeWriter, Store,
 };
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
 use crate::executor::{AlertRunner, Executor, ExecutorSettings, KEEPER_ARGUMENT, Sharing, keep_agent};
@@ -198,6 +199,8 @@ struct Machine {
     alerts: AlertRunner,
     runtime: RuntimeWriter,
     disk: Disk,
+    /// None if no inputs are kept, either.
+    action_log: Option<ActionLogWriter>,
     network: Network,
     sbd: Option<SbdLink>,
 }
@@ -233,6 +236,12 @@ impl EffectHandler for Machine {
 
     fn keep_memo(&mut self, memo: &Memo) {
         self.executor.keep_memo(memo);
+    }
+
+    fn log_actions(&mut self, entries: Vec<LogEntry>) {
+        if let Some(log) = &self.action_log {
+            log.append(entries);
+        }
     }
 
     fn note_fitness(&mut self, is_fit: bool) {
@@ -587,6 +596,7 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
         executor,
         alerts,
         runtime,
+        action_log: (options.inputs > 0).then(|| ActionLogWriter::start(archive.folder().to_owned())),
         disk: Disk::start_with(store, archive, inbox.clone(), pacemaker_file.map(|file| (file, cib.to_xml()))),
         network,
         sbd: pacemaker_sockets.as_ref().map(|sockets| sockets.sbd().clone()),
@@ -629,6 +639,9 @@ impl Daemon {
         machine.alerts.close().await;
         machine.runtime.close().await;
         machine.disk.close().await;
+        if let Some(log) = machine.action_log {
+            log.close().await;
+        }
         info!("ended");
         // This writes the last entries of the log.
         drop(reloader);

@@ -101,6 +101,7 @@ fn a_resource_that_is_active_twice_names_its_nodes_once() {
 
 #[test]
 fn a_user_of_storage_needs_constraints_on_what_provides_it() {
+    assert_says(&["audit", "check-drbd-user-unconstrained.crm"], 0, &["). Warning: lun uses /dev/drbd0"]);
     assert_says(&["check", "check-drbd-user-unconstrained.crm"], 1, &["lun uses /dev/drbd0", "1 warning"]);
     assert_says(&["check", "check-gfs2-without-order.crm"], 1, &["shared mounts gfs2", "1 warning"]);
     assert_says(&["check", "check-primary-without-order.crm"], 1, &["start-before-promotion", "1 warning"]);

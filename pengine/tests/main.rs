@@ -35,6 +35,7 @@ mod output_formats;
 mod practice;
 mod questions;
 mod report;
+mod root_causes;
 mod running_cluster;
 mod scenarios;
 mod schema_check;

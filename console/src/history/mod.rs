@@ -121,6 +121,10 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(wanted)
             h1 { "What the cluster planned at " (time_text(time)) }
             @if let Some(entry) = entry { p.lead { (entry.headline) "." } p.about { (entry.decision.to_line()) } }
             (plan::element(&plan))
+            @if let Some(actions @ [_, ..]) = entry.map(|entry| entry.decision.actions()) {
+                h2 { "What ran" }
+                ul { @for action in actions { li { (time_text(action.time)) ": " (action.to_line()) } } }
+            }
             p.soft { "The input of this decision is in " code { (input.path.display()) } "." }
         })
     });

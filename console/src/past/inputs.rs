@@ -5,7 +5,7 @@ use std::time::UNIX_EPOCH;
 
 use pengine::Cib;
 use pengine::simulate::EffectiveTime;
-use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, UnreadableFolder, newest_inputs};
+use pengine_host::pacemaker::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, UnreadableFolder, action_logs, newest_inputs};
 use pengine_host::time_zone::with_assumed_zone;
 
 use crate::clock::now;
@@ -31,6 +31,13 @@ pub(super) fn newest(folder: Option<PathBuf>) -> Result<Vec<SavedInput>, Problem
     inputs.sort_by_cached_key(|input| (input.modified(), input.number));
     let old = inputs.len().saturating_sub(READ);
     Ok(inputs.split_off(old))
+}
+
+/// The files of the action log in the folder of some inputs.
+pub(super) fn logs_beside(inputs: &[SavedInput]) -> Result<Vec<(PathBuf, String)>, Problem> {
+    let Some(folder) = inputs.first().and_then(|input| input.path.parent()) else { return Ok(Vec::new()) };
+    action_logs(folder)
+        .map_err(|error| Problem::Missing(format!("The console can't read the action log in {}: {error}.", folder.display())))
 }
 
 pub(crate) fn parse(text: String) -> Result<Cib, Problem> {

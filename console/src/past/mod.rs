@@ -10,7 +10,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::SystemTime;
 
 use pengine::crm_language::{CommandChange, difference};
-use pengine::history::{Cause, Decision, Moment, NodeChange, Selection, Timeline, causes};
+use pengine::history::{ActionLog, Cause, Decision, Moment, NodeChange, Selection, Timeline, causes};
 use pengine::report::document::{NodeVerb, PlannedAction};
 use pengine::{Settings, Snapshot};
 use pengine_controller::verdict::status_of;
@@ -61,8 +61,8 @@ pub(crate) enum Kind {
     Other,
 }
 
-/// The files of inputs, each with its time.
-type Files = Vec<(PathBuf, Option<SystemTime>)>;
+/// The files of inputs, each with its time, and the newest file of the action log with its size.
+type Files = (Vec<(PathBuf, Option<SystemTime>)>, Option<(PathBuf, usize)>);
 
 /// The past that was read last. Reading takes a plan for each input.
 #[derive(Debug, Clone, Default)]
@@ -73,9 +73,14 @@ impl Memory {
     pub(crate) fn past(&self, folder: Option<PathBuf>) -> Result<Arc<Past>, Problem> {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let inputs = inputs::newest(folder)?;
-        let files: Files = inputs.iter().map(|input| (input.path.clone(), input.modified())).collect();
+        let logs = inputs::logs_beside(&inputs)?;
+        let files: Files = (
+            inputs.iter().map(|input| (input.path.clone(), input.modified())).collect(),
+            logs.last().map(|(path, text)| (path.clone(), text.len())),
+        );
         if known.0 != files || !known.1.damaged.is_empty() {
-            *known = (files, Arc::new(Past::of(inputs)));
+            let log = ActionLog::of(logs.iter().flat_map(|(_, text)| ActionLog::parse(text)));
+            *known = (files, Arc::new(Past::of(inputs, log)));
         }
         Ok(known.1.clone())
     }
@@ -110,7 +115,7 @@ impl Recorded {
 }
 
 impl Past {
-    fn of(inputs: Vec<SavedInput>) -> Self {
+    fn of(inputs: Vec<SavedInput>, log: ActionLog) -> Self {
         let (mut recorded, mut damaged) = (Vec::new(), Vec::new());
         for input in inputs {
             let (name, path) = (input.short_name(), input.path.clone());
@@ -129,7 +134,7 @@ impl Past {
             }
             earlier = Some(&*seen);
         }
-        let timeline = Timeline::of(recorded.iter().map(|at| (at.input.short_name(), at.moment.clone())));
+        let timeline = Timeline::of(recorded.iter().map(|at| (at.input.short_name(), at.moment.clone()))).with_log(log);
         // The first one only shows what has changed afterwards.
         let entries = recorded.iter().zip(recorded.iter().enumerate().skip(1)).filter_map(|(earlier, (at, now))| {
             let decision = timeline.news(at, Selection::default(), |at| read(&recorded.get(at)?.input).ok())?;

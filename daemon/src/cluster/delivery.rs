@@ -73,6 +73,7 @@ impl ClusterNode {
             Supplement::Shared(change) if from == term.coordinator => {
                 self.replica.apply_shared(&change);
                 self.memo.note_shared_change(&change);
+                self.logger.iter_mut().for_each(|logger| logger.note_shared_change(self.now.epoch_s, &change));
             }
             Supplement::Withdrawn(version) => self.with_coordinator(|coordinator, _| coordinator.note_withdrawal(from, version)),
             Supplement::Disk(error) => self.with_coordinator(|coordinator, _| coordinator.note_disk(from, error)),
@@ -118,6 +119,7 @@ impl ClusterNode {
             Message::StateChanged(change) => {
                 let last_term = self.replica.apply(&change);
                 self.memo.note_state_change(&change);
+                self.logger.iter_mut().for_each(|logger| logger.note_state_change(self.now.epoch_s, &change));
                 self.effects.extend(last_term.map(NodeEffect::KeepTerm));
                 if let core::StateChange::Ticket { .. } = *change {
                     self.effects.push(NodeEffect::KeepTickets(self.replica.tickets().clone()));
@@ -159,6 +161,7 @@ impl ClusterNode {
             }
             Message::Reply { to, request, reply } if to == self.id => self.handle_reply(request, *reply),
             Message::Publish(event) => {
+                self.logger.iter_mut().for_each(|logger| logger.note_event(&event));
                 let alerts = alerts::of_event(&self.coordinator_name, self.replica.document().cib(), self.now, &event);
                 self.effects.extend(alerts.into_iter().map(Box::new).map(NodeEffect::Alert));
                 self.effects.push(NodeEffect::Publish(event));

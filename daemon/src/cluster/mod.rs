@@ -50,8 +50,8 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;
 use crate::core::{
-    Attributes, Banishment, CallId, ChannelEvent, CorosyncState, NodeDetails, NodeList, Now, ProcessExit, RequestSource,
-    Settings, Step, Tickets, TransitionInput, metric,
+    ActionLogger, Attributes, Banishment, CallId, ChannelEvent, CorosyncState, NodeDetails, NodeList, Now, ProcessExit,
+    RequestSource, Settings, Step, Tickets, TransitionInput, metric,
 };
 use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
@@ -108,6 +108,8 @@ pub struct ClusterNode {
     requests: Requests,
     heartbeats: Heartbeats,
     alerts: Alerts,
+    /// None if nobody takes its entries.
+    logger: Option<ActionLogger>,
     shutdown_timeout: ShutdownTimeout,
     assembly: Assembly,
     /// After how many milliseconds a watchdog resets this machine, if there is one.
@@ -176,6 +178,7 @@ impl ClusterNode {
             requests: Requests::default(),
             heartbeats: Heartbeats::default(),
             alerts: Alerts::default(),
+            logger: None,
             shutdown_timeout: ShutdownTimeout::default(),
             assembly: Assembly::default(),
             watchdog_ms: None,
@@ -321,6 +324,9 @@ impl ClusterNode {
     fn handle_worker_effects(&mut self, effects: Vec<WorkerEffect>) {
         self.worker.take_warnings().into_iter().for_each(|text| self.warn(text));
         for effect in effects {
+            if let (Some(logger), WorkerEffect::Report(report)) = (&mut self.logger, &effect) {
+                logger.note_own_report(self.now.epoch_s, report);
+            }
             match effect {
                 WorkerEffect::KeepInstance(change) => self.effects.push(NodeEffect::KeepInstance(change)),
                 WorkerEffect::Call(call) => self.effects.push(NodeEffect::Call(call)),
@@ -421,6 +427,10 @@ impl Node for ClusterNode {
 
     fn restore_memo(&mut self, memo: Memo) {
         self.resume(memo);
+    }
+
+    fn action_logger(&mut self) -> Option<&mut ActionLogger> {
+        Some(self.logger.get_or_insert_with(|| ActionLogger::new(self.settings.node.clone())))
     }
 
     fn take_memo(&mut self) -> Option<Memo> {

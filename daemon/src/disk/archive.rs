@@ -15,6 +15,15 @@ pub(super) const PREFIX: &str = "pe-input-";
 /// How many bytes of the disk inputs leave free. When it gets full, agents still need some for their own files.
 const ROOM_FOR_OTHERS: u64 = 10 * 1024 * 1024;
 
+/// Fails if the rest of the disk has to be left to others.
+pub(super) fn check_room(folder: &Path) -> io::Result<()> {
+    let disk = statvfs(folder)?;
+    if disk.f_bavail.saturating_mul(disk.f_frsize) < ROOM_FOR_OTHERS {
+        return Err(io::Error::new(io::ErrorKind::StorageFull, "the disk is nearly full"));
+    }
+    Ok(())
+}
+
 /// Where inputs are kept.
 #[derive(Debug)]
 pub struct Archive {
@@ -76,10 +85,7 @@ impl Archive {
         }
         let name = format!("{PREFIX}{:06}-transition-{}.xml.gz", self.next, input.transition);
         let packed = self.packer.pack_parts(&input.parts)?;
-        let disk = statvfs(&self.folder)?;
-        if disk.f_bavail.saturating_mul(disk.f_frsize) < ROOM_FOR_OTHERS {
-            return Err(io::Error::new(io::ErrorKind::StorageFull, "the disk is nearly full"));
-        }
+        check_room(&self.folder)?;
         // The last inputs before a power loss are those that explain it.
         let path = folder::write(&self.folder, &name, &packed, Durability::Durable)?;
         self.next += 1;

@@ -2,6 +2,7 @@
 
 pub use crate::former_paths::disk::*;
 
+mod action_log;
 mod archive;
 mod aside_notice;
 mod cib_file;
@@ -31,6 +32,7 @@ use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::{error, info, warn};
 
+pub(crate) use action_log::ActionLogWriter;
 pub use archive::Archive;
 pub use cib_file::{CibFile, ConfigurationError, EMPTY, EMPTY_STANDALONE, first_configuration};
 pub(crate) use destroyed::set_aside;

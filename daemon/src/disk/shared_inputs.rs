@@ -1,4 +1,4 @@
-//! Reads saved inputs for another node, a page at a time.
+//! Reads saved inputs and the action log for another node, a page at a time.
 
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
@@ -7,6 +7,8 @@ use std::{fs, io};
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use pengine_control::InputFile;
+use pengine_host::files::GzipPacker;
+use pengine_host::pacemaker::ACTION_LOG_PREFIX;
 use serde::{Deserialize, Serialize};
 
 use super::archive::PREFIX;
@@ -42,19 +44,38 @@ pub(crate) fn page(inputs: &Path, selection: Selection) -> io::Result<Page> {
     let first = all.iter().position(|(_, time, _)| selection.since.is_none_or(|since| *time >= since)).unwrap_or(all.len());
     let last = all.iter().rposition(|(_, time, _)| selection.until.is_none_or(|until| *time <= until)).map_or(0, |last| last + 1);
     let wanted = all.into_iter().take(last + CONTEXT).skip(first.saturating_sub(CONTEXT));
-    let (mut files, mut size) = (Vec::new(), 0);
+    let (mut files, mut size) = (if selection.below.is_none() { action_logs(inputs, selection)? } else { Vec::new() }, 0);
     for (number, modified, path) in wanted.rev().filter(|(number, ..)| selection.below.is_none_or(|below| *number < below)) {
         if size >= PAGE_BYTES {
             return Ok(Page { files, rest: Some(Selection { below: Some(number + 1), ..selection }) });
         }
         let Some(bytes) = unless_rotated(fs::read(&path))? else { continue };
-        let mut file = InputFile::default();
-        file.name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        (file.modified, file.content) = (modified, BASE64_STANDARD.encode(bytes));
+        let file = file_of(&path, modified, &bytes);
         size += file.content.len();
         files.push(file);
     }
     Ok(Page { files, rest: None })
+}
+
+fn file_of(path: &Path, modified: i64, bytes: &[u8]) -> InputFile {
+    let mut file = InputFile::default();
+    file.name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+    (file.modified, file.content) = (modified, BASE64_STANDARD.encode(bytes));
+    file
+}
+
+/// The files of the action log that reach into the span of time, packed, the newest first. They come with the first page.
+fn action_logs(inputs: &Path, selection: Selection) -> io::Result<Vec<InputFile>> {
+    let mut files = Vec::new();
+    for (_, path) in folder::numbered(inputs, ACTION_LOG_PREFIX)?.into_iter().rev() {
+        let Some(modified) = unless_rotated(fs::metadata(&path))?.map(|file| file.mtime()) else { continue };
+        if selection.since.is_some_and(|since| modified < since) {
+            break;
+        }
+        let Some(bytes) = unless_rotated(fs::read(&path))? else { continue };
+        files.push(file_of(&path, modified, &GzipPacker::default().pack(&String::from_utf8_lossy(&bytes))?));
+    }
+    Ok(files)
 }
 
 /// The archive removes old inputs meanwhile.

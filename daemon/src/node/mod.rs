@@ -10,8 +10,8 @@ use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
 
 use crate::alerts::Alert;
 use crate::core::{
-    Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, ChannelEvent, Membership, NodeList, Now,
-    ProcessExit, RequestId, RequestSource, Step, Tickets,
+    ActionLogger, Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, ChannelEvent, Membership,
+    NodeList, Now, ProcessExit, RequestId, RequestSource, Step, Tickets,
 };
 use crate::term::{LastTerm, NodeId, View};
 use crate::worker::{InstanceChange, StartedInstance};
@@ -170,6 +170,12 @@ pub trait Node: Send {
         None
     }
 
+    /// The logger of actions. A node logs nothing until this is called for the first time.
+    #[doc(hidden)]
+    fn action_logger(&mut self) -> Option<&mut ActionLogger> {
+        None
+    }
+
     /// Handles an event. Returns the effects in the order in which they must be carried out.
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect>;
 
@@ -233,6 +239,10 @@ impl Node for Box<dyn Node> {
 
     fn take_memo(&mut self) -> Option<Memo> {
         self.as_mut().take_memo()
+    }
+
+    fn action_logger(&mut self) -> Option<&mut ActionLogger> {
+        self.as_mut().action_logger()
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {

@@ -3,7 +3,7 @@
 use pengine_control::{Change, CibChange, Client, Evidence, ExtendedRequest, Reply, Request, RequestOptions};
 
 use super::site::Site;
-use crate::support::wait_for;
+use crate::support::{pengine, wait_for};
 
 const RESOURCE: &str = r#"<patch>
   <create parent="resources">
@@ -42,4 +42,13 @@ pub fn reaches_all_machines(site: &Site) {
     site.switch_off(2);
     site.switch_on(2);
     assert_eq!(evidence_on(site, 2), evidence);
+
+    // NODE-59: the action log of each node tells what the lost one did.
+    let state = site.machines()[&2].socket().with_file_name("state");
+    let command = format!("{} history --actions {}", pengine().display(), state.display());
+    let actions = wait_for("the action log", || site.machines()[&2].run(&command).filter(|text| text.contains("n1 was lost")));
+    assert!(
+        actions.contains("start of shop on n1: failed after") && actions.contains("* agent: the shop has not come up"),
+        "{actions}"
+    );
 }

@@ -9,8 +9,10 @@ use pengine::cib::edit::is_resource;
 use pengine_host::files::NewFile;
 
 use super::answer;
-use super::input::InputArgs;
-use super::output::print_warning;
+use super::cluster::corosync_conf;
+use super::input::{InputArgs, Source};
+use super::output::{print_note, print_warning};
+use super::report_files;
 use super::socket::SocketArg;
 use super::{CommandError, parallel, real_now, status};
 
@@ -166,7 +168,7 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
     if let Some(unknown) = args.accept_loss.iter().find(|name| resources().all(|at| at.id() != Some(name))) {
         return Err(CommandError::new(status::USAGE, format_args!("--accept-loss: there is no resource '{unknown}'")));
     }
-    let audit = Audit::begin_with(&cib, &settings, &args.premises()).map_err(|error| {
+    let audit = Audit::begin_with(&cib, &settings, &with_votes_of_report(args, &source)).map_err(|error| {
         let status = if args.premises() == Premises::default() { status::UNUSABLE } else { status::USAGE };
         CommandError::new(status, format_args!("{}: {error}", source.name()))
     })?;
@@ -189,4 +191,20 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
         verdict.warnings.iter().for_each(print_warning);
     }
     Ok(if verdict.sound { 0 } else { status::INCOMPLETE })
+}
+
+/// The premises of the command line, and the votes in the corosync.conf of a report.
+fn with_votes_of_report(args: &AuditArgs, source: &Source) -> Premises {
+    let Some((path, text)) = source.report().and_then(report_files::corosync_conf) else { return args.premises() };
+    let conf = match corosync_conf::Section::parse(&text) {
+        Ok(conf) => conf,
+        Err(error) => {
+            print_warning(format_args!("the votes in {} are ignored: {error}", path.display()));
+            return args.premises();
+        }
+    };
+    let premises = conf.voters().fold(args.premises(), Premises::voter);
+    let needed = conf.nodes_for_quorum().filter(|_| args.quorum.is_none());
+    needed.iter().for_each(|_| print_note(format_args!("the quorum is that of {}", path.display())));
+    needed.into_iter().fold(premises, Premises::quorum)
 }

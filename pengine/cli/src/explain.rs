@@ -5,7 +5,8 @@ use std::time::{Duration, Instant};
 
 use clap::{Args, ValueEnum};
 use indicatif::ProgressBar;
-use pengine::explain::{Tool, Unknown, diagnose, diagnose_node, explain_action, explain_difference};
+use pengine::careful::Policy;
+use pengine::explain::{Diagnosis, Tool, Unknown, diagnose, diagnose_node, explain_action, explain_difference};
 use pengine::record::configured_remotes;
 use pengine::report::fencing_caveats;
 use pengine::search::WhyNot;
@@ -13,7 +14,7 @@ use pengine::simulate::{Injections, TicketChange};
 use pengine::{Cib, Settings};
 use pengine_control::Evidence;
 use pengine_controller::scenario::Question;
-use pengine_controller::verdict::evidence_for;
+use pengine_controller::verdict::{evidence_for, evidence_on};
 
 use super::answer::{self, Format, answer_text};
 use super::input::{InputArgs, Source};
@@ -21,7 +22,7 @@ use super::live::evidence;
 use super::output::print_warning;
 use super::parallel::progress_bar;
 use super::socket::SocketArg;
-use super::{CommandError, stateless, status};
+use super::{CommandError, failure_logs, report_files, stateless, status};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -199,10 +200,15 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
                     let mut diagnosis = diagnosis.map_err(not_found)?;
                     diagnosis.tool = tool;
                     let is_whole_text = node.is_none() && matches!(format, Format::Text);
-                    let may_have_evidence = matches!(source, Source::RunningCluster { .. }) && !diagnosis.failures().is_empty();
-                    let all = if may_have_evidence { evidence::fetch(socket) } else { Vec::new() };
+                    let all = all_evidence(&diagnosis, &cib, &source, socket);
                     let found = evidence_for(&mut diagnosis, &all);
-                    let mut text = with_evidence(answer_text!(format, diagnosis), &found, format)?;
+                    let text = answer_text!(format, diagnosis);
+                    let mut text = match format {
+                        Format::Text => evidence::insert_in_text(&text, &evidence::paragraphs(&found)),
+                        Format::Json => {
+                            evidence::insert_in_json(&text, &found).map_err(|error| CommandError::new(status::SOFTWARE, error))?
+                        }
+                    };
                     if is_whole_text && configured_remotes(cib.root()).iter().any(|remote| remote.name == name) {
                         let mut of_node = diagnose_node(&cib, &settings, name).map_err(not_found)?;
                         of_node.tool = tool;
@@ -223,12 +229,19 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
     Ok(0)
 }
 
-fn with_evidence(text: String, found: &[&Evidence], format: Format) -> Result<String, CommandError> {
-    match format {
-        _ if found.is_empty() => Ok(text),
-        Format::Text => Ok(evidence::insert_in_text(&text, found)),
-        Format::Json => evidence::insert_in_json(&text, found).map_err(|error| CommandError::new(status::SOFTWARE, error)),
+/// The evidence that the daemons have collected. Without any on these failures, it is what the logs have.
+fn all_evidence(diagnosis: &Diagnosis, cib: &Cib, source: &Source, socket: &SocketArg) -> Vec<Evidence> {
+    let (failures, is_live) = (diagnosis.failures(), matches!(source, Source::RunningCluster { .. }));
+    if failures.is_empty() || !is_live && source.report().is_none() {
+        return Vec::new();
     }
+    let collected = evidence::of_cluster_or_report(source.report(), socket);
+    if failures.iter().any(|&failure| evidence_on(failure, &collected).is_some()) || is_live && Policy::of(cib) == Policy::Careful
+    {
+        return collected;
+    }
+    let logs = source.report().map_or_else(|| failure_logs::of_this_machine(diagnosis), report_files::logs);
+    failure_logs::evidence(diagnosis, cib, &logs)
 }
 
 /// Answers a question, with a progress bar if that takes long.

@@ -118,6 +118,11 @@ impl Source {
         matches!(self, Self::File(path) if Report::is_archive(path) || path.is_dir())
     }
 
+    /// The path of such a report.
+    pub(super) fn report(&self) -> Option<&Path> {
+        if let Self::File(path) = self { self.is_report().then_some(path) } else { None }
+    }
+
     /// Whether private parameters may be missing: a saved CIB may be sanitized, the running cluster's is not (SIM-13).
     pub(super) fn may_be_sanitized(&self) -> bool {
         !matches!(self, Self::RunningCluster { .. })

@@ -11,6 +11,7 @@ mod convert;
 #[cfg(test)]
 mod documented_commands;
 mod explain;
+mod failure_logs;
 mod handover_gate;
 mod help;
 mod history;
@@ -22,6 +23,7 @@ mod output;
 mod parallel;
 mod question;
 mod report;
+mod report_files;
 mod running_cluster;
 mod shell;
 mod simulate;

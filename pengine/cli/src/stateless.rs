@@ -2,7 +2,7 @@
 
 use pengine::audit::{Assumption, Audit};
 use pengine::crm_language::{is_language, put_nodes_online};
-use pengine::{Cib, Settings};
+use pengine::{Cib, Settings, has_no_coordinator};
 
 use super::input::Source;
 use super::output::print_note;
@@ -16,7 +16,8 @@ pub(super) fn read(source: &Source, datetime: Option<&str>, lets_agents_run: boo
     let mut cib = source.parse(text)?;
     let has_nodes = cib.section("nodes").is_some_and(|nodes| nodes.children().next().is_some());
     let has_states = cib.section("status").is_some_and(|status| status.child("node_state").is_some());
-    let is_stateless = has_nodes && (is_configuration || !has_states) && !matches!(source, Source::RunningCluster { .. });
+    let is_live = matches!(source, Source::RunningCluster { .. }) || has_no_coordinator(&cib);
+    let is_stateless = has_nodes && (is_configuration || !has_states) && !is_live;
     if is_stateless && !has_states {
         let mut editable = source.parse_editable(&cib.to_xml())?;
         put_nodes_online(&mut editable);

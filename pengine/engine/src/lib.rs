@@ -25,6 +25,9 @@ pub use analysis::check;
 pub use analysis::fence_devices::FenceDevice;
 #[doc(hidden)]
 pub use analysis::fencing;
+#[doc(hidden)]
+#[doc(hidden)]
+pub use analysis::membership::has_no_coordinator;
 pub use analysis::{audit, comparison, explain, interruption, record};
 #[doc(hidden)]
 pub use analysis::{
@@ -48,7 +51,6 @@ pub use base::text_part::TextPart;
 pub use cib::{Cib, CibError};
 pub use model::{Diagnostic, NodeMembership, NodeState, Problem, Settings, Severity};
 pub use petgraph;
-#[doc(hidden)]
 pub use read::history::matching::base_name;
 pub use schedule::{Placement, Planned, Planner, Schedule, Snapshot, schedule};
 
@@ -76,5 +78,10 @@ pub mod history {
     pub use crate::report::history::{
         Author, Cause, Decision, DecisionDetails, Decisions, History, HistoryEntry, Moment, NodeChange, PlannedChange, Requested,
         Selection, Timeline, TransitionDetails, causes,
+    };
+    // The programs of this project share the action log. It is no part of the API.
+    #[doc(hidden)]
+    pub use crate::report::history::{
+        ActionLog, Actions, Clues, Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage,
     };
 }

@@ -4,7 +4,7 @@ use pengine::cib::TimeZone;
 use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
-use crate::core::{Attributes, Banishment, ChannelEvent, CorosyncState, Now, ProcessExit, Step, Tickets};
+use crate::core::{ActionLogger, Attributes, Banishment, ChannelEvent, CorosyncState, Now, ProcessExit, Step, Tickets};
 use crate::node::{Memo, Node, NodeEffect, NodeEvent, Reliability};
 use crate::worker::StartedInstance;
 
@@ -74,6 +74,10 @@ impl Node for CorosyncNode {
 
     fn take_memo(&mut self) -> Option<Memo> {
         self.node.take_memo()
+    }
+
+    fn action_logger(&mut self) -> Option<&mut ActionLogger> {
+        self.node.action_logger()
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {

@@ -14,7 +14,7 @@ const PAIR_PING_MS: u64 = 200;
 
 /// A section, or the whole file.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(super) struct Section {
+pub(crate) struct Section {
     entries: Vec<Entry>,
     /// The lines that open and close it, if it was read from a file.
     braces: Option<(String, String)>,
@@ -32,7 +32,7 @@ enum Entry {
 /// An error in corosync.conf.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("corosync.conf, line {line}: can't understand '{text}'")]
-pub(super) struct ParseError {
+pub(crate) struct ParseError {
     line: usize,
     text: String,
 }
@@ -94,7 +94,7 @@ impl Section {
     }
 
     /// Parses the text of a file.
-    pub(super) fn parse(text: &str) -> Result<Self, ParseError> {
+    pub(crate) fn parse(text: &str) -> Result<Self, ParseError> {
         let mut open = vec![("", Self::default())];
         for (number, whole) in (1..).zip(text.lines()) {
             let line = whole.trim();
@@ -194,6 +194,26 @@ impl Section {
     /// Whether an option of the quorum section, such as `two_node`, is switched on.
     pub(super) fn has_quorum_flag(&self, name: &str) -> bool {
         self.section("quorum").and_then(|quorum| quorum.number(name)).is_some_and(|flag| flag != 0)
+    }
+
+    /// The names and the ids of the nodes.
+    pub(crate) fn voters(&self) -> impl Iterator<Item = &str> {
+        self.node_sections().flat_map(|node| [name_of(node), node.value("nodeid")]).flatten()
+    }
+
+    /// How many nodes have quorum, with the help of a quorum device. `None` if the votes are not the usual ones.
+    pub(crate) fn nodes_for_quorum(&self) -> Option<usize> {
+        let (quorum, nodes) = (self.section("quorum")?, self.node_sections().count());
+        let has_own_votes = self.node_sections().any(|node| node.number("quorum_votes").is_some_and(|votes| votes != 1));
+        if nodes == 0 || has_own_votes || quorum.value("expected_votes").is_some() || self.has_quorum_flag("auto_tie_breaker") {
+            return None;
+        }
+        Some(match quorum.section("device") {
+            Some(device) if device.section("net").and_then(|net| net.value("algorithm")) == Some("lms") => 1,
+            Some(_) => nodes.div_ceil(2),
+            None if nodes == 2 && self.has_quorum_flag("two_node") => 1,
+            None => nodes / 2 + 1,
+        })
     }
 
     /// Whether the secret key is in the configuration itself.

@@ -54,7 +54,7 @@ pub(super) fn new_key() -> Result<Vec<u8>, CommandError> {
 }
 
 /// Returns the host name of this machine.
-pub(super) fn host_name() -> Result<String, CommandError> {
+pub(crate) fn host_name() -> Result<String, CommandError> {
     let name = fs::read_to_string("/proc/sys/kernel/hostname").map_err(|error| {
         CommandError::new(
             status::USAGE,

@@ -2,9 +2,9 @@
 
 pub(super) mod converted;
 mod corosync_check;
-mod corosync_conf;
+pub(super) mod corosync_conf;
 mod doctor;
-mod files;
+pub(super) mod files;
 mod handover;
 mod machine;
 mod node;

@@ -7,7 +7,7 @@ use std::time::UNIX_EPOCH;
 use pengine::simulate::{EffectiveTime, TimeSource};
 use pengine::{Cib, Settings};
 use pengine_host::files::ReadError;
-use pengine_host::pacemaker::{DAEMON_INPUTS, FoundInput, Report, SAVED_INPUTS, newest_inputs};
+use pengine_host::pacemaker::{DAEMON_INPUTS, FoundInput, Report, SAVED_INPUTS, action_logs, newest_inputs};
 
 use super::super::input::Source;
 use super::super::live::other_inputs::{OtherInputs, other_inputs, present_cib};
@@ -25,22 +25,24 @@ const WRITING_TIME: u64 = 60;
 /// What `crm_report` and `hb_report` put in the place of a password.
 const MASKED_VALUE: &str = "value=\"****";
 
-/// Lists the inputs of a folder or report, or else of this machine's cluster. Those far from a span of time may be missing.
+/// Lists the inputs and the action logs of a folder or report, or else of this machine's cluster. Those far from a span of time may be
+/// missing.
 pub(super) fn find(
     path: Option<&Path>,
     socket: &SocketArg,
     since: Option<i64>,
     until: Option<i64>,
-) -> Result<Vec<FoundInput>, CommandError> {
+) -> Result<Report, CommandError> {
     let Some(path) = path else { return of_this_cluster(socket, since, until) };
-    let report = Report::read(path).map_err(|error| unreadable(path, &error))?;
+    let mut report = Report::read(path).map_err(|error| unreadable(path, &error))?;
     let mut problems: Vec<CommandError> = report.unreadable.iter().map(|(path, error)| unreadable(path, error)).collect();
     let fatal = report.inputs.is_empty().then(|| {
         let last = problems.pop();
         refusal_of_log(path).or(last).unwrap_or_else(|| has_no_inputs(path))
     });
     problems.iter().for_each(|problem| print_warning(&problem.message));
-    fatal.map_or_else(|| Ok(near(report.inputs, since, until)), Err)
+    report.inputs = near(report.inputs, since, until);
+    fatal.map_or(Ok(report), Err)
 }
 
 /// The CIB of this machine's daemon, unless a path names other inputs. The daemon saves no input when it has nothing to do, so only
@@ -66,24 +68,31 @@ fn has_no_inputs(path: &Path) -> CommandError {
 }
 
 /// Those of the scheduler that saved the newest one on this machine, and those that its daemon gets from the other nodes.
-fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Vec<FoundInput>, CommandError> {
+fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
     let own = user_state_folder().map(|state| state.join("pengine/inputs"));
-    let OtherInputs { report: Report { inputs: others, .. }, are_all, .. } = of_other_nodes(socket, since, until);
-    if are_all && !others.is_empty() {
-        return Ok(others);
+    let OtherInputs { mut report, are_all, .. } = of_other_nodes(socket, since, until);
+    report.unreadable.iter().for_each(|(path, error)| print_warning(unreadable(path, error).message));
+    if are_all && !report.inputs.is_empty() {
+        return Ok(report);
     }
     // After a takeover, Pacemaker's inputs may be the newest here. They don't belong among those of other daemons.
-    let of_pacemaker = others.is_empty().then_some(SAVED_INPUTS);
+    let of_pacemaker = report.inputs.is_empty().then_some(SAVED_INPUTS);
     let folders: Vec<PathBuf> = of_pacemaker.into_iter().chain([DAEMON_INPUTS]).map(PathBuf::from).chain(own).collect();
     let found = newest_inputs(&folders).map_err(|refused| unreadable(&refused.folder, &refused.error))?;
-    let mut found = near(Report::from(found).inputs, since, until);
-    found.extend(others);
-    if found.is_empty() {
+    report.inputs.splice(..0, near(Report::from(found).inputs, since, until));
+    for folder in &folders {
+        match action_logs(folder) {
+            Ok(logs) => drop(report.action_logs.splice(..0, logs)),
+            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::PermissionDenied) => {}
+            Err(error) => print_warning(unreadable(folder, &error).message),
+        }
+    }
+    if report.inputs.is_empty() {
         let reason = "there are no saved scheduler inputs on this machine; use --dir to specify a directory or a report \
          that contains some";
         return Err(CommandError::new(status::CANNOT_CREATE, reason));
     }
-    Ok(found)
+    Ok(report)
 }
 
 /// Says what is missing, because the history of the other nodes is still worth showing.

@@ -1,5 +1,6 @@
 //! `pengine history`: what the cluster did and why, from the inputs that its scheduler saved.
 
+mod actions;
 mod compare;
 mod inputs;
 mod sequence;
@@ -24,6 +25,8 @@ Examples:
     pengine history --resource httpd
   What happened in the last two hours?
     pengine history --since 2h
+  Which agents were called since 8 o'clock, with what result, and how long did they take?
+    pengine history --actions --since 08:00
   What happened on all nodes, according to a report?
     pengine history --dir report.tar.bz2
   What exactly did the cluster plan in one of these transitions, and why?
@@ -38,6 +41,7 @@ saved inputs.";
 ///
 /// Pacemaker and pengined save the input of each decision. This command plans for each of them again, and compares it with the one
 /// before. It shows a line for each transition that changed something: what was planned, whether it was done, and why.
+/// pengined logs each action with its result. For Pacemaker, the results are inferred from the later inputs.
 ///
 /// On a cluster of pengined it includes the inputs of all online nodes. It also reads reports of 'pengine cluster report', crm_report,
 /// hb_report and sos, packed or not, and makes one timeline of all their nodes. It unpacks
@@ -62,6 +66,9 @@ pub struct HistoryArgs {
     /// Only transitions that changed something on this node
     #[arg(short, long, value_name = "NODE")]
     node: Option<String>,
+    /// List each action with its result and duration, and each node that came or went
+    #[arg(short, long, conflicts_with = "compare")]
+    actions: bool,
     /// Compare the plans with those of the installed crm_simulate
     #[arg(long, conflicts_with_all = ["resource", "node"])]
     compare: bool,
@@ -106,6 +113,11 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
     sequence.report_problems()?;
     let mut selection = Selection::default();
     (selection.resource, selection.node) = (args.resource.as_deref(), args.node.as_deref());
+    if args.actions {
+        let mut entries = sequence.timeline.actions(selection);
+        entries.retain(|entry| is_wanted(entry.time) || is_wanted(entry.end()));
+        return actions::run(entries, path, socket, args.common.output_as);
+    }
     let news = |(at, _): &(usize, _)| sequence.timeline.news(*at, selection, |at| sequence.text(at));
     let decisions: Vec<_> = parallel::map(&wanted, args.common.jobs, "transitions", news)?.into_iter().flatten().collect();
     if decisions.is_empty() && args.common.output_as == Format::Text {

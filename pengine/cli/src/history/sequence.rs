@@ -5,9 +5,9 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::path::Path;
 use std::sync::OnceLock;
 
-use pengine::history::{Moment, Timeline};
+use pengine::history::{ActionLog, Moment, Timeline};
 use pengine::{Cib, Settings};
-use pengine_host::pacemaker::FoundInput;
+use pengine_host::pacemaker::{FoundInput, Report};
 
 use super::super::output::print_warning;
 use super::super::{CommandError, parallel, real_now, status};
@@ -44,9 +44,9 @@ struct Recorded<'i> {
 
 impl<'i> Sequence<'i> {
     /// Reads all inputs and plans for them. `present` is the CIB of the running cluster, if they are its inputs.
-    pub(super) fn read(found: &'i [FoundInput], present: Option<Cib>, jobs: Option<u16>) -> Result<Self, CommandError> {
+    pub(super) fn read(report: &'i Report, present: Option<Cib>, jobs: Option<u16>) -> Result<Self, CommandError> {
         let refusal = OnceLock::new();
-        let positions: Vec<&FoundInput> = found.iter().collect();
+        let positions: Vec<&FoundInput> = report.inputs.iter().collect();
         let results = parallel::map(&positions, jobs, "inputs", |&input| {
             let result = refusal.get().is_none().then(|| Recorded::read(input))?;
             // A small archive may have thousands of huge inputs.
@@ -82,7 +82,8 @@ impl<'i> Sequence<'i> {
             Some(cib) => Timeline::until_now(moments, cib, &Settings { now: real_now(), ..Settings::default() }),
             None => Timeline::of(moments),
         };
-        Ok(Self { inputs, timeline, unusable })
+        let log = ActionLog::of(report.action_logs.iter().flat_map(|(_, text)| ActionLog::parse(text)));
+        Ok(Self { inputs, timeline: timeline.with_log(log), unusable })
     }
 
     /// The text of the input at a position.

@@ -6,16 +6,19 @@ use clap::Args;
 use pengine::explain::explain;
 use pengine::history::{Decision, DecisionDetails};
 use pengine::report::document::PlannedAction;
+use pengine_control::Evidence;
+use pengine_controller::verdict::evidence_on;
 use pengine_host::pacemaker::{FoundInput, SavedInput};
 
 use super::super::answer::{Format, write};
+use super::super::live::evidence;
 use super::super::socket::SocketArg;
 use super::super::{CommandError, status};
 use super::sequence::Sequence;
 use super::{CommonArgs, inputs};
 use crate::time;
 
-/// Show one transition: what was planned, why, and what decided about each place
+/// Show one transition: what was planned, what ran and how long, why, and what decided about each place
 #[derive(Debug, Args)]
 pub(super) struct ShowArgs {
     /// The input that 'pengine history' names: 142, warn-3, error-0, or alice/142 in a report
@@ -33,9 +36,9 @@ const EXPLAINED: usize = 3;
 
 /// Shows one transition. Returns the exit status.
 pub(super) fn run(args: &ShowArgs, socket: &SocketArg) -> Result<u8, CommandError> {
-    let found = inputs::find(args.common.dir.as_deref(), socket, None, None)?;
-    let saved = found.iter().find(|input| is_named(input, &args.input)).and_then(inputs::file_time);
-    let found = inputs::near(found, saved, saved);
+    let mut found = inputs::find(args.common.dir.as_deref(), socket, None, None)?;
+    let saved = found.inputs.iter().find(|input| is_named(input, &args.input)).and_then(inputs::file_time);
+    found.inputs = inputs::near(found.inputs, saved, saved);
     let sequence = Sequence::read(&found, inputs::present(args.common.dir.as_deref(), socket), args.common.jobs)?;
     let (at, wanted) = position(&sequence, &args.input)?;
     let decision = sequence.timeline.decision(at, |at| sequence.text(at)).ok_or_else(|| unknown(&args.input))?;
@@ -46,10 +49,19 @@ pub(super) fn run(args: &ShowArgs, socket: &SocketArg) -> Result<u8, CommandErro
     };
     let explanations = names.iter().map(|name| explain(&cib, &settings, name, None)).collect::<Result<Vec<_>, _>>();
     let explanations = explanations.map_err(|unknown| CommandError::new(status::CANNOT_CREATE, unknown))?;
+    let all = if decision.failures().next().is_some() {
+        evidence::of_cluster_or_report(args.common.dir.as_deref(), socket)
+    } else {
+        Vec::new()
+    };
+    let found: Vec<&Evidence> = decision.failures().filter_map(|failure| evidence_on(failure, &all)).collect();
     let details = DecisionDetails::of(wanted.input.path.display().to_string(), decision, explanations);
     write(match args.common.output_as {
-        Format::Text => details.to_text(time::text),
-        Format::Json => details.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
+        Format::Text => details.to_text(time::text) + &evidence::paragraphs(&found),
+        Format::Json => {
+            let text = details.to_json().and_then(|text| evidence::insert_in_json(&text, &found));
+            text.map_err(|error| CommandError::new(status::SOFTWARE, error))?
+        }
     })?;
     Ok(0)
 }

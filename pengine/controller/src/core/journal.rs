@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use pengine::Cib;
 use pengine::careful::Policy;
-use pengine::history::Requested;
+use pengine::history::{LogEntry, Requested};
 use pengine_control::Version;
 use serde::{Deserialize, Serialize};
 
@@ -94,6 +94,8 @@ pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option
     let crashed: Vec<&str> = awaited_daemons(context).into_keys().chain(probing.returned.iter().map(String::as_str)).collect();
     attributes.extend((!crashed.is_empty()).then(|| (Requested::CRASHED_DAEMONS, crashed.join(" "))));
     attributes.extend(probing.remotes.then(|| (Requested::PROBING_REMOTES, "true".to_owned())));
+    let id = (transition != NO_TRANSITION).then(|| LogEntry::transition_id(&context.settings.run_id, transition));
+    attributes.push((Requested::TRANSITION, id.unwrap_or_default()));
     let parts = match changed {
         None => context.document.input_parts(context.now.epoch_s, &attributes),
         Some(cib) => InputWriter::default().write(cib, context.now.epoch_s, &attributes),

@@ -7,6 +7,7 @@
 //! `Context`, and reach each other only by signals. [`Core`] routes the inputs and the signals.
 
 mod acl;
+mod action_logger;
 mod agent;
 mod attributes;
 mod authority;
@@ -65,6 +66,7 @@ use serde::{Deserialize, Serialize};
 
 pub use crate::verdict::version_of;
 pub use acl::{Requester, are_enabled as acls_are_enabled, may_follow};
+pub use action_logger::ActionLogger;
 pub use agent::*;
 pub use authority::Authority;
 pub use call::{Address, Answer, Ask, Author, Call, Caller, FenceRequest, Mode, OnStuckRemoval, Terms};

@@ -61,7 +61,7 @@ impl Question {
     pub fn obvious_for(diagnosis: &Diagnosis) -> Option<Self> {
         let Explanation { resource, .. } = &diagnosis.explanation;
         let has_no_remedy = diagnosis.answer.as_ref().is_some_and(|answer| answer.remedies.is_empty());
-        (has_no_remedy && diagnosis.stays_stopped())
+        (has_no_remedy && diagnosis.stays_stopped() && diagnosis.has_coordinator())
             .then(|| Self::default().expect(&format!("resource {resource} running")).commands_for(diagnosis.tool))
     }
 

@@ -10,14 +10,25 @@ const MOST: usize = 2;
 /// same way on each node, so only the last failure of each operation counts. The advice of the diagnosis is adapted to it.
 pub fn evidence_for<'e>(diagnosis: &mut Diagnosis, all: &'e [Evidence]) -> Vec<&'e Evidence> {
     let mut chosen: Vec<&Evidence> = Vec::new();
-    for (resource, node, operation, at) in diagnosis.failures() {
+    for failure @ (resource, _, operation, _) in diagnosis.failures() {
         if !chosen.iter().any(|known| known.resource == resource && known.operation == operation) {
-            chosen.extend(all.iter().rfind(|evidence| evidence.resource == resource && evidence.is_about(node, operation, at)));
+            chosen.extend(evidence_on(failure, all));
         }
     }
     chosen.truncate(MOST);
     for evidence in chosen.iter().filter(|evidence| evidence.clues.iter().any(|clue| clue.source == ClueSource::Absence)) {
         diagnosis.note_wait_in_vain(&evidence.resource, &evidence.operation);
     }
+    chosen.iter().filter(|evidence| evidence.clues.len() > 1).for_each(|evidence| diagnosis.note_evidence(&evidence.resource));
+    if chosen.is_empty() {
+        diagnosis.note_lack_of_evidence();
+    }
     chosen
+}
+
+/// The evidence on the failure of a resource on a node, in an operation, at a time.
+#[must_use]
+pub fn evidence_on<'e>((resource, node, operation, at): (&str, &str, &str, i64), all: &'e [Evidence]) -> Option<&'e Evidence> {
+    let about = all.iter().filter(|evidence| evidence.resource == resource && evidence.is_about(node, operation, at));
+    about.rev().min_by_key(|evidence| evidence.ended.abs_diff(at))
 }

@@ -9,6 +9,7 @@ mod evidence;
 mod failures;
 mod issue;
 mod levels;
+pub mod lines;
 mod of_cib;
 mod remedy;
 mod replicas;
@@ -21,7 +22,7 @@ use std::collections::BTreeSet;
 use pengine::wanted::{Hindrance, Shortfall, Wanted};
 use serde::{Deserialize, Serialize};
 
-pub use evidence::evidence_for;
+pub use evidence::{evidence_for, evidence_on};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub use remedy::{Remedy, TERMINATE};

@@ -8,12 +8,14 @@ mod attributes;
 #[cfg(feature = "check")]
 mod check;
 mod connection;
+mod failures;
 mod metadata;
 mod model;
 mod name;
 mod needs;
 mod parse;
 mod secret;
+mod states;
 mod time;
 
 pub use advice::{AdvisedOperation, advised_operations};
@@ -23,6 +25,7 @@ pub use attributes::AgentAttribute;
 pub use check::{AgentFinding, check};
 #[doc(hidden)]
 pub use connection::is_connection_agent;
+pub(crate) use failures::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, slowness_reading};
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};
 #[doc(hidden)]
 pub use model::{Activity, AgentModel, DataLock, Instance, Reply};
@@ -32,6 +35,7 @@ pub use parse::MetadataError;
 #[doc(hidden)]
 pub(crate) use secret::NUMBERED_MASK;
 pub use secret::{HIDDEN_VALUE, STORED_SECRET, SecretNames, SecretValues, SourceText};
+pub(crate) use states::{is_state_attribute, state_reading};
 pub use time::ActionTime;
 
 #[cfg(feature = "check")]

@@ -29,11 +29,15 @@ pub(crate) enum Need {
     Unfencing,
     /// The device can't make sure that a node is off, so another one has to follow it.
     AnotherDevice,
+    /// It is an address for clients, and doesn't test its link.
+    Address,
+    /// It tests a network, and sets a node attribute by the result.
+    WatchesNetwork,
 }
 
 use Need::{
-    AnotherDevice, Cloned, DrbdDevices, Fencing, Freeze, LockManager, NoMonitor, Notifications, Promotable,
-    RepairAfterSwitchover, RoleMonitors, Storage, Unfencing,
+    Address, AnotherDevice, Cloned, DrbdDevices, Fencing, Freeze, LockManager, NoMonitor, Notifications, Promotable,
+    RepairAfterSwitchover, RoleMonitors, Storage, Unfencing, WatchesNetwork,
 };
 
 /// The agents by their types.
@@ -58,7 +62,12 @@ const AGENTS: &[(&str, &[Need])] = &[
     ("Dlm", &[Storage, LockManager, Cloned, Freeze, Fencing]),
     ("lvmlockd", &[Storage, Cloned]),
     ("clvm", &[Storage, Cloned]),
-    ("ping", &[Cloned]),
+    ("ping", &[Cloned, WatchesNetwork]),
+    ("pingd", &[WatchesNetwork]),
+    ("ethmonitor", &[WatchesNetwork]),
+    ("IPaddr", &[Address]),
+    ("IPaddr2", &[Address]),
+    ("IPv6addr", &[Address]),
     ("o2cb", &[Storage, Cloned]),
     ("pgsqlms", &[Promotable, Notifications, RoleMonitors]),
     ("pgsql", &[Notifications, RoleMonitors, RepairAfterSwitchover]),

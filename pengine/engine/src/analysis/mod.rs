@@ -14,6 +14,7 @@ pub mod fencing;
 pub mod interruption;
 pub mod left_alone;
 pub mod masking;
+pub(crate) mod membership;
 mod outdated_parameters;
 pub mod reason;
 pub mod record;

@@ -45,6 +45,7 @@ to_json! {
 
 #[cfg(feature = "configure")]
 to_json! {
+    super::history::Actions, "history";
     super::history::Decisions, "history";
     super::history::DecisionDetails, "history";
     super::history::History, "history";

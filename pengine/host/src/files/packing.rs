@@ -37,7 +37,7 @@ impl Packing {
     }
 
     /// What the content of a file says.
-    pub(super) fn of_content(bytes: &[u8]) -> Option<Self> {
+    pub(crate) fn of_content(bytes: &[u8]) -> Option<Self> {
         Self::ALL.into_iter().find(|packing| bytes.starts_with(packing.mark()))
     }
 
@@ -70,7 +70,7 @@ impl Packing {
     }
 
     /// Unpacks a file.
-    pub(super) fn unpack_at_most(self, packed: &[u8], mib: usize) -> Result<Vec<u8>, ReadError> {
+    pub(crate) fn unpack_at_most(self, packed: &[u8], mib: usize) -> Result<Vec<u8>, ReadError> {
         let mut bytes = Vec::new();
         self.unpack_into(&mut bytes, packed, mib).map(|()| bytes)
     }

@@ -3,7 +3,7 @@
 //! Their layouts differ between versions, so a saved input is known by its file name alone, wherever it is.
 
 use std::fs::{self, File};
-use std::io::{self, Read};
+use std::io::{self, Read, Seek as _};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -11,7 +11,7 @@ use std::time::SystemTime;
 
 use crate::files::archive::{self, Limits};
 use crate::files::{self, Packing, ReadError};
-use crate::pacemaker::{SavedInput, saved_inputs};
+use crate::pacemaker::{SavedInput, action_logs, is_action_log, saved_inputs};
 
 const LIMITS: Limits = Limits { unpacked_mib: 4096, kept_mib: 500 };
 
@@ -50,6 +50,15 @@ fn live_cib_below(folder: &Path) -> io::Result<Option<PathBuf>> {
         }
     }
     Ok(None)
+}
+
+/// The text of a log, which may be packed.
+fn log_text(bytes: Vec<u8>) -> io::Result<String> {
+    let bytes = match Packing::of_content(&bytes) {
+        Some(packing) => packing.unpack_at_most(&bytes, LARGEST_INPUT_MIB).map_err(io::Error::other)?,
+        None => bytes,
+    };
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
 }
 
 /// The file of an input in an archive.
@@ -124,6 +133,9 @@ pub struct Report {
     pub inputs: Vec<FoundInput>,
     /// The folders and archives that could not be read to their end, each with the reason.
     pub unreadable: Vec<(PathBuf, io::Error)>,
+    /// The files of the nodes' action logs, with their texts.
+    #[doc(hidden)]
+    pub action_logs: Vec<(PathBuf, String)>,
 }
 
 impl Report {
@@ -141,7 +153,7 @@ impl Report {
         }
         let own = saved_inputs(path)?;
         if !own.is_empty() {
-            return Ok(Self::from(own));
+            return Ok(Self { action_logs: action_logs(path)?, ..Self::from(own) });
         }
         let (mut report, mut folders) = (Self::default(), vec![path.to_owned()]);
         while let Some(folder) = folders.pop() {
@@ -159,17 +171,25 @@ impl Report {
     /// It has more than 4 GiB when it is unpacked, or its inputs have more than 500 MiB ([`io::ErrorKind::FileTooLarge`]).
     pub fn of_archive(stream: impl Read, name: &Path) -> io::Result<Self> {
         let mut stream = stream.take(u64::MAX);
-        let members = archive::read(&mut stream, name, LIMITS, |path| SavedInput::of(path).is_some())?;
+        let members = archive::read(&mut stream, name, LIMITS, |path| SavedInput::of(path).is_some() || is_action_log(path))?;
         let allowance = allowance_for(u64::MAX - stream.limit());
-        let inputs = members.wanted.into_iter().filter_map(|member| {
+        let (logs, inputs): (Vec<_>, Vec<_>) = members.wanted.into_iter().partition(|member| is_action_log(&member.path));
+        let action_logs = logs.into_iter().map(|log| (log.path, String::from_utf8_lossy(&log.content).into_owned())).collect();
+        let inputs = inputs.into_iter().filter_map(|member| {
             let content = Archived { bytes: member.content, allowance: Arc::clone(&allowance), fits: OnceLock::new() };
             Some(FoundInput { input: SavedInput::of(&member.path)?, modified: member.modified, content: Some(content) })
         });
-        Ok(Self { inputs: inputs.collect(), unreadable: members.damaged }.sorted())
+        Ok(Self { inputs: inputs.collect(), unreadable: members.damaged, action_logs }.sorted())
     }
 
-    /// Adds an input that has come from elsewhere, unless the path is not that of one.
+    /// Adds an input or a file of an action log that has come from elsewhere, unless the path is not that of one.
     pub fn add_copy(&mut self, path: &Path, modified: Option<SystemTime>, bytes: Vec<u8>) {
+        if is_action_log(path) {
+            return match log_text(bytes) {
+                Ok(text) => self.action_logs.push((path.to_owned(), text)),
+                Err(error) => self.unreadable.push((path.to_owned(), error)),
+            };
+        }
         let content = Some(Archived { allowance: allowance_for(bytes.len() as u64), bytes, fits: OnceLock::new() });
         self.inputs.extend(SavedInput::of(path).map(|input| FoundInput { input, modified, content }));
     }
@@ -208,8 +228,48 @@ impl Report {
         }
     }
 
+    /// The texts of some other files of a report, which may be unpacked. Packed ones are unpacked, and links are not followed.
+    ///
+    /// # Errors
+    ///
+    /// The report can't be read, or is too large.
+    #[doc(hidden)]
+    pub fn texts_in(path: &Path, is_wanted: fn(&Path) -> bool) -> io::Result<Vec<(PathBuf, String)>> {
+        let (mut found, mut open) = (Vec::new(), vec![(path.to_owned(), fs::metadata(path)?.file_type())]);
+        while let Some((path, kind)) = open.pop() {
+            if kind.is_dir() {
+                for entry in fs::read_dir(&path)? {
+                    open.push(entry.and_then(|entry| Ok((entry.path(), entry.file_type()?)))?);
+                }
+            } else if kind.is_file() && archive::is_archive(&path) {
+                for member in archive::read(&mut File::open(&path)?, &path, LIMITS, is_wanted)?.wanted {
+                    found.push((member.path, log_text(member.content)?));
+                }
+            } else if kind.is_file() && is_wanted(&path) {
+                found.push((path.clone(), Self::end_of_log(&path)?));
+            }
+        }
+        found.sort();
+        Ok(found)
+    }
+
+    /// The text of a log. Of a very long one it is only the end.
+    ///
+    /// # Errors
+    ///
+    /// It can't be read.
+    #[doc(hidden)]
+    pub fn end_of_log(path: &Path) -> io::Result<String> {
+        let (mut file, mut bytes, most) = (File::open(path)?, Vec::new(), (LARGEST_INPUT_MIB as u64) << 20);
+        let skipped = file.metadata()?.len().saturating_sub(most);
+        file.seek(io::SeekFrom::Start(skipped))?;
+        file.take(most).read_to_end(&mut bytes)?;
+        log_text(bytes)
+    }
+
     /// Adds what a folder has, and notes the folders in it.
     fn search(&mut self, folder: &Path, folders: &mut Vec<PathBuf>) -> io::Result<()> {
+        self.action_logs.extend(action_logs(folder)?);
         for entry in fs::read_dir(folder)? {
             let entry = entry?;
             // Links are not followed. Reports have many, and they may lead to this machine's own files.
@@ -220,6 +280,7 @@ impl Report {
                 match File::open(&path).and_then(|file| Self::of_archive(file, &path)) {
                     Ok(inner) => {
                         self.inputs.extend(inner.inputs);
+                        self.action_logs.extend(inner.action_logs);
                         self.unreadable.extend(inner.unreadable);
                     }
                     Err(error) => self.unreadable.push((path, error)),
@@ -235,6 +296,7 @@ impl Report {
         self.inputs.sort_by_cached_key(|FoundInput { input, .. }| {
             (input.path.parent().map(Path::to_owned), input.series, input.number, input.path.clone())
         });
+        self.action_logs.sort();
         self.unreadable.sort_by(|one, other| one.0.cmp(&other.0));
         self
     }
@@ -242,6 +304,6 @@ impl Report {
 
 impl From<Vec<SavedInput>> for Report {
     fn from(inputs: Vec<SavedInput>) -> Self {
-        Self { inputs: inputs.into_iter().map(FoundInput::from).collect(), unreadable: Vec::new() }
+        Self { inputs: inputs.into_iter().map(FoundInput::from).collect(), ..Self::default() }
     }
 }

@@ -103,6 +103,39 @@ pub fn saved_inputs(folder: &Path) -> io::Result<Vec<SavedInput>> {
     Ok(found)
 }
 
+/// What comes before the number in the name of a file of the action log. `pengined` keeps these files beside its inputs.
+pub const ACTION_LOG_PREFIX: &str = "actions-";
+/// What comes after that number.
+pub const ACTION_LOG_SUFFIX: &str = ".jsonl";
+
+/// Whether a file belongs to an action log, according to its name.
+#[must_use]
+pub fn is_action_log(path: &Path) -> bool {
+    let name = path.file_name().and_then(|name| name.to_str());
+    name.is_some_and(|name| name.starts_with(ACTION_LOG_PREFIX) && name.ends_with(ACTION_LOG_SUFFIX))
+}
+
+/// Reads the files of the action log in a folder, the oldest first.
+///
+/// # Errors
+///
+/// The folder or one of the files can't be read.
+pub fn action_logs(folder: &Path) -> io::Result<Vec<(PathBuf, String)>> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        if is_action_log(&entry.path()) && entry.file_type()?.is_file() {
+            match fs::read(entry.path()) {
+                // The daemon removes old files at any time.
+                Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+                bytes => found.push((entry.path(), String::from_utf8_lossy(&bytes?).into_owned())),
+            }
+        }
+    }
+    found.sort();
+    Ok(found)
+}
+
 /// A folder that may have saved inputs can't be read.
 #[derive(Debug, Error)]
 #[error("{}: {error}", folder.display())]

@@ -54,7 +54,8 @@ class Claims:
             yield found[0], saw(".*", "sets", f"standby:{found[1]} {value} .*")
         for found in re.finditer(r"(n\d) is shutting down", line):
             yield found[0], saw(found[1], "daemon|corosync", "gets TERM", until - RECENT)
-        for found in re.finditer(r"(n\d) (is lost|was lost|went offline)", line):
+        # `actions.py` judges the operations during which a node was lost.
+        for found in re.finditer(r"(n\d) (is lost|was lost(?! during)|went offline)", line):
             yield found[0], was_away(found[1])
         for found in re.finditer(r"(n\d) was fenced", line):
             yield found[0], saw(".*", "fence", f".* {found[1]}")

@@ -7,9 +7,10 @@ use std::time::UNIX_EPOCH;
 use bzip2::Compression;
 use bzip2::write::BzEncoder;
 use pengine::agent::SecretNames;
+use pengine::history::ActionLog;
 use pengine::{Cib, Masks};
 use pengine_host::files::{GzipPacker, ReadError};
-use pengine_host::pacemaker::{FoundInput, Report, SavedInput};
+use pengine_host::pacemaker::{FoundInput, Report, SavedInput, is_action_log};
 
 /// The name of a node's CIB.
 pub(super) const CIB: &str = "cib.xml";
@@ -51,7 +52,7 @@ impl Bundle {
             }
             let mut bytes = Vec::new();
             entry.read_to_end(&mut bytes)?;
-            if SavedInput::of(&path).is_some() {
+            if SavedInput::of(&path).is_some() || is_action_log(&path) {
                 self.inputs.add_copy(
                     &path,
                     UNIX_EPOCH.checked_add(std::time::Duration::from_secs(entry.header().mtime()?)),
@@ -92,6 +93,15 @@ impl Bundle {
                 Ok(text) => append(path, now, text.as_bytes())?,
                 Err(reason) => left_out.push(omission(path, &reason)),
             }
+        }
+        for (path, text) in &self.inputs.action_logs {
+            let mut lines = String::new();
+            // Masking the whole line could damage its JSON.
+            for mut entry in ActionLog::parse(text) {
+                entry.map_reason(|reason| masks.hide(reason));
+                lines += &(serde_json::to_string(&entry)? + "\n");
+            }
+            append(path, now, lines.as_bytes())?;
         }
         let mut packer = GzipPacker::default();
         for found in &self.inputs.inputs {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 use pengine::cib::Escaped;
+use pengine::history::{Ending, LoggedFencing};
 use serde::{Deserialize, Serialize};
 
 use super::UNFENCE;
@@ -62,6 +63,20 @@ impl FencingRecord {
     /// When it succeeded, in seconds since the epoch.
     pub(crate) fn succeeded_at(&self) -> Option<i64> {
         self.end.as_ref().filter(|end| end.failure.is_none()).map(|end| end.at)
+    }
+
+    /// The record for the action log.
+    pub(crate) fn to_logged(&self) -> LoggedFencing {
+        let (FencingId { run, term, number }, end) = (&self.id, self.end.as_ref());
+        LoggedFencing {
+            id: format!("{term}.{number}:{run}"),
+            action: self.action.clone(),
+            caller: self.caller.clone(),
+            result: end.map_or(Ending::Running, |end| if end.failure.is_some() { Ending::Failed } else { Ending::Done }),
+            reason: end.and_then(|end| end.failure.clone()),
+            took_ms: None,
+            confirmed: self.is_confirmed,
+        }
     }
 
     /// The name in reports.

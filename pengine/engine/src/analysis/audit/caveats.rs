@@ -1,7 +1,11 @@
 //! Gaps in the configuration that may do harm even if no scenario shows it.
 
 use super::monitors::Unnoticed;
-use crate::analysis::fencing::FenceSetup;
+use super::premises::Premises;
+use crate::analysis::fencing::{FenceSetup, lacks_watchdog};
+use crate::analysis::membership::never_joined;
+use crate::cib::Cib;
+use crate::model::{Cluster, NodeId};
 
 /// A gap in the configuration. The scenarios take it into account, but it may do more harm when services run elsewhere.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -19,6 +23,39 @@ pub enum Caveat {
         /// The devices, each with the reason why it doesn't help.
         devices: Vec<(String, String)>,
     },
+    /// Pacemaker has a watchdog timeout, and no sbd.
+    NoWatchdog,
+    /// These nodes have never been members, so they may have no votes.
+    NeverJoined(Vec<String>),
+    /// These nodes have never been members, and corosync doesn't know them.
+    Leftovers(Vec<String>),
+    /// A user of storage lacks its constraints, as this message of `check` says.
+    UntiedStorage(String),
+}
+
+impl Caveat {
+    /// Whether the verdict can't be believed without it.
+    pub(crate) fn is_grave(&self) -> bool {
+        matches!(self, Self::Unfenceable(_) | Self::NoWatchdog | Self::NeverJoined(_) | Self::UntiedStorage(_))
+    }
+}
+
+/// What the layers below the scheduler may do to the results.
+pub(super) fn below_scheduler(cib: &Cib, cluster: &Cluster, premises: &Premises, now: i64) -> Vec<Caveat> {
+    let names = |nodes: Vec<NodeId>| {
+        Some(Vec::from_iter(nodes.into_iter().map(|node| cluster[node].name.clone()))).filter(|all| !all.is_empty())
+    };
+    let absent = match (premises.knows_voters(), premises.quorum) {
+        (true, _) => names(premises.leftovers(cib, cluster)).map(Caveat::Leftovers),
+        (false, None) => names(never_joined(cib, cluster)).map(Caveat::NeverJoined),
+        (false, Some(_)) => None,
+    };
+    #[cfg(feature = "check")]
+    let storage = crate::analysis::check::untied_storage(cib, cluster, now);
+    #[cfg(not(feature = "check"))]
+    let (storage, _) = (Vec::new(), now);
+    let watchdog = lacks_watchdog(cib, &cluster.options).then_some(Caveat::NoWatchdog);
+    watchdog.into_iter().chain(absent).chain(storage.into_iter().map(Caveat::UntiedStorage)).collect()
 }
 
 pub(super) fn all(setup: Option<&FenceSetup>, unnoticed: &Unnoticed) -> Vec<Caveat> {

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::agents::{Agents, Locks};
+use super::caveats::{Caveat, below_scheduler};
 use super::pending::has_pending;
 use super::premises::{Assumption, Premises, has_live_state};
 use crate::analysis::careful::is_of_pengined;
@@ -26,6 +27,8 @@ pub(super) struct Environment {
     /// Operations are under way.
     pub has_pending: bool,
     pub locks: Locks,
+    /// What the input shows of the layers below the scheduler.
+    pub caveats: Vec<Caveat>,
     /// The nodes whose last fencing has failed. It is taken to keep failing, as in a dry run.
     unfenced: BTreeSet<String>,
 }
@@ -38,7 +41,7 @@ impl Environment {
         let cluster = &run.cluster;
         let fencing = (!premises.fencing_works).then(|| FenceSetup::read(cib, settings));
         let members: Vec<&str> = cluster_nodes(cluster).map(|node| cluster[node].name.as_str()).collect();
-        let (nodes, present) = (members.len(), count_members(cib));
+        let (nodes, present) = (members.len() - premises.leftovers(cib, cluster).len(), count_members(cib));
         let usual = Cluster::usual_quorum(nodes);
         // Fewer nodes may have quorum now, by a quorum device. Nothing says that even fewer would.
         let quorum = premises.quorum.unwrap_or(if cluster.has_quorum { usual.min(present) } else { usual });
@@ -62,7 +65,8 @@ impl Environment {
         assumptions.extend((!unfenced.is_empty()).then(|| Assumption::FencingKeepsFailing(unfenced.iter().cloned().collect())));
         let is_own = is_of_pengined(cib) || !has_live_state(cib);
         let (has_pending, locks) = (has_pending(cib), agents.locks_in(cluster));
-        (Self { fencing, quorum, agents, is_own, has_pending, locks, unfenced }, assumptions)
+        let caveats = below_scheduler(cib, cluster, premises, settings.now);
+        (Self { fencing, quorum, agents, is_own, has_pending, locks, caveats, unfenced }, assumptions)
     }
 
     /// Goes on from a cluster that has become stable.

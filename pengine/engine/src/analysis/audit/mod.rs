@@ -9,6 +9,7 @@ mod environment;
 mod failed_stops;
 mod faults;
 mod monitors;
+mod network;
 mod outcome;
 mod pending;
 mod premises;
@@ -113,7 +114,9 @@ impl Audit {
         let without_monitor = services::leaves(&cluster).filter(|&leaf| monitors::must_have_none(&cluster[leaf]));
         let without_monitor = Vec::from_iter(without_monitor.map(|leaf| cluster[leaf].xml_id.clone()).collect::<BTreeSet<_>>());
         assumptions.extend((!without_monitor.is_empty()).then_some(Assumption::NeedNoMonitor(without_monitor)));
-        let caveats = caveats::all(environment.fencing.as_ref(), &unnoticed);
+        assumptions.extend(network::unwatched_addresses(&cib, &cluster).map(Assumption::ClientNetworkWorks));
+        let mut caveats = caveats::all(environment.fencing.as_ref(), &unnoticed);
+        caveats.append(&mut environment.caveats);
         cib.tree_mut().watch();
         Self {
             cib,

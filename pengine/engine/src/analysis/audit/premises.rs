@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use super::services::{leaves, service_of};
+use crate::analysis::membership::never_joined;
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::{Injections, SimulateError, TicketChange, inject};
 use crate::cib::{Cib, ElementRef};
-use crate::model::{Cluster, ResourceId, Settings};
+use crate::model::{Cluster, NodeId, ResourceId, Settings};
 use crate::schedule::Snapshot;
 
 /// What the caller knows about a cluster beyond its CIB.
@@ -17,6 +18,8 @@ pub struct Premises {
     pub(super) fencing_works: bool,
     pub(super) quorum: Option<usize>,
     accepted: Vec<String>,
+    /// The names and ids of the nodes in corosync.conf.
+    voters: Vec<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,6 +63,8 @@ pub enum Assumption {
     NeedNoMonitor(Vec<String>),
     /// The last fencing of each of these nodes has failed, and so will the next.
     FencingKeepsFailing(Vec<String>),
+    /// Clients can reach these addresses on each node. Nothing in the cluster tests that.
+    ClientNetworkWorks(Vec<String>),
 }
 
 impl Premises {
@@ -87,6 +92,24 @@ impl Premises {
     #[must_use]
     pub fn quorum(self, nodes: usize) -> Self {
         Self { quorum: Some(nodes), ..self }
+    }
+
+    /// Corosync has a node with this name or id. A node that it lacks, and that has never been a member, is reported as a leftover.
+    #[must_use]
+    pub fn voter(mut self, name_or_id: &str) -> Self {
+        self.voters.push(name_or_id.to_owned());
+        self
+    }
+
+    pub(super) fn knows_voters(&self) -> bool {
+        !self.voters.is_empty()
+    }
+
+    /// The nodes that only the CIB has.
+    pub(super) fn leftovers(&self, cib: &Cib, cluster: &Cluster) -> Vec<NodeId> {
+        let mut absent = if self.knows_voters() { never_joined(cib, cluster) } else { Vec::new() };
+        absent.retain(|&node| !self.voters.iter().any(|voter| *voter == cluster[node].name || *voter == cluster[node].id));
+        absent
     }
 
     /// It is known and accepted that this resource doesn't survive each failure. For a group or clone, that holds for all in it.

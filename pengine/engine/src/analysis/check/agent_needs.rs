@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Code;
 use super::collector::FindingCollector;
-use crate::agent::{Need, has_need};
+use crate::agent::{Need, RISKY_BIND_MOUNT, Reading, has_need, is_risky_bind_mount};
 use crate::cib::{NoQuorumPolicy, is_true};
 use crate::model::{Cluster, ResourceId, Role, Task};
 use crate::plan::recurring::{is_for_role, recurs};
@@ -16,6 +16,12 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
         if seen.insert(&resource.xml_id) {
             for (code, lack) in lacks(cluster, leaf, |need| has_need(agent, need)) {
                 collector.warn(code, element, "type", format!("the agent {agent} {lack}"));
+            }
+            let pairs =
+                || element.children().filter(|set| set.has_tag_name("instance_attributes")).flat_map(|set| set.children());
+            if is_risky_bind_mount(agent, |name| pairs().find(|pair| pair.attribute("name") == Some(name))?.attribute("value")) {
+                let (id, Reading { meaning, remedy }) = (&resource.xml_id, RISKY_BIND_MOUNT);
+                collector.warn(Code::InvalidValue, element, "type", format!("{id} is a bind mount. {meaning}; {remedy}"));
             }
         }
     }

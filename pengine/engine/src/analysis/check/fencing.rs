@@ -1,8 +1,9 @@
 //! Finds clusters that can't fence their nodes.
 
 use super::{Code, collector::FindingCollector};
-use crate::analysis::fencing::FenceSetup;
-use crate::analysis::fencing::unusable_device_text;
+use crate::agent::Reading;
+use crate::analysis::fencing::{FenceSetup, MISSING_WATCHDOG, lacks_watchdog, unusable_device_text};
+use crate::cib::Cib;
 use crate::model::Cluster;
 
 /// How many devices a message names, each with its obstacle.
@@ -24,8 +25,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
         collector.note(Code::NoFencing, resources, "", message.to_owned());
     } else {
         for watchdogs in setup.useless_watchdogs() {
-            let is_option = |name: &str| matches!(name, "fencing-watchdog-timeout" | "stonith-watchdog-timeout");
-            let option = collector.named("nvpair").find(|pair| pair.attribute("name").is_some_and(is_option));
+            let option = watchdog_option(collector);
             collector.note(Code::NoFencing, option.unwrap_or(resources), "value", watchdogs.to_string());
         }
         let nodes = setup.unfenceable_nodes().collect::<Vec<_>>().join(", ");
@@ -41,6 +41,18 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
             collector.note(Code::NoFencing, node.unwrap_or(resources), "", message);
         }
     }
+}
+
+pub(super) fn check_watchdog(collector: &mut FindingCollector<'_>, cib: &Cib, cluster: &Cluster) {
+    if let Some(option) = watchdog_option(collector).filter(|_| lacks_watchdog(cib, &cluster.options)) {
+        let Reading { meaning, remedy } = MISSING_WATCHDOG;
+        collector.note(Code::NoFencing, option, "value", format!("{}; {remedy}", meaning.replacen("The", "the", 1)));
+    }
+}
+
+fn watchdog_option<'d>(collector: &FindingCollector<'d>) -> Option<roxmltree::Node<'d, 'd>> {
+    let is_option = |name: &str| matches!(name, "fencing-watchdog-timeout" | "stonith-watchdog-timeout");
+    collector.named("nvpair").find(|pair| pair.attribute("name").is_some_and(is_option))
 }
 
 /// Whether the configuration has a fence device. A deleted one may still have a history.

@@ -87,6 +87,18 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     Ok(collect(&document, cib, now).finish())
 }
 
+/// The messages about users of storage that lack their constraints. No simulated agent fails for that, so an audit has to ask.
+pub(crate) fn untied_storage(cib: &Cib, cluster: &crate::model::Cluster, now: i64) -> Vec<String> {
+    let Some(text) = storage::has_providers(cluster).then(|| cib.to_xml()) else { return Vec::new() };
+    let Ok(document) = parse_document(&text) else { return Vec::new() };
+    let (mut collector, settings) = (FindingCollector::new(&document), Settings { now, ..Settings::default() });
+    let mut run = Snapshot::read(cib, &settings).run;
+    constraints::read(&mut run);
+    let view = ConstraintView::of(&mut run, &collector);
+    storage::check(&mut collector, &view);
+    collector.finish().findings.into_iter().map(|finding| finding.message).collect()
+}
+
 /// Runs all checks that need only the configuration.
 fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollector<'d> {
     let mut collector = FindingCollector::new(document);
@@ -128,6 +140,7 @@ fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollec
     // This comes last, because it changes the scores of the resources.
     let setup = FenceSetup::of(&mut run);
     fencing::check(&mut collector, &run.cluster, &setup);
+    fencing::check_watchdog(&mut collector, cib, &run.cluster);
     fence_delays::check(&mut collector, &run.cluster, &setup);
     schema::check(&mut collector);
     collector

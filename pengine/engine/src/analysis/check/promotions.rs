@@ -71,7 +71,10 @@ fn check_promotable(collector: &mut FindingCollector<'_>, view: &ConstraintView<
             Some(other) => {
                 collector.note(Code::RunsNowhere, element, "", format!("{message}, so {} can't run", cluster[other].id))
             }
-            None if element.has_tag_name("rsc_colocation") => collector.typo(Code::MisplacedSetting, element, "", message),
+            None if element.has_tag_name("rsc_colocation") => {
+                let message = format!("{message}, so it has no effect. Remove the role of {} from it", cluster[resource].id);
+                collector.typo(Code::MisplacedSetting, element, "", message)
+            }
             None => collector.note(Code::MisplacedSetting, element, "", message),
         }
     }

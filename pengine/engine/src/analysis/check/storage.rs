@@ -35,6 +35,11 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<
     }
 }
 
+/// Whether [`check`] can find anything.
+pub(super) fn has_providers(cluster: &Cluster) -> bool {
+    [Need::DrbdDevices, Need::LockManager].into_iter().any(|need| !providers(cluster, need).is_empty())
+}
+
 fn primitives(cluster: &Cluster) -> impl Iterator<Item = ResourceId> {
     cluster.resources.iter().filter(|(_, at)| at.is_primitive() && !at.removed).map(|(leaf, _)| leaf)
 }

@@ -30,9 +30,9 @@ pub use diagnosis::{
     Chain, DeviceObstacle, Effect, Fact, NewConstraint, NodeDiagnosis, NodeEvent, Reach, Rule, Subject, Tool, ValueList, Wait,
     chains, diagnose_node,
 };
-pub(crate) use diagnosis::{Doubt, Doubts, Spot, Troubles};
+pub(crate) use diagnosis::{Doubt, Doubts, Observation, Spot, Troubles};
 #[cfg(feature = "check")]
-pub(crate) use diagnosis::{hints_about, unfenceable};
+pub(crate) use diagnosis::{hints_about, observations_about, unfenceable};
 pub use difference::{ActionNote, ClusterDifference, NodeDifference, ResourceDifference, ScoreDifference, explain_difference};
 pub(crate) use outlook::{Caveats, Next, Outlook, Presence, Proviso};
 pub use placement::{PlacementLink, PlacementReason};

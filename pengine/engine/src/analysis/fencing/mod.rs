@@ -30,6 +30,7 @@ pub(crate) use levels::level_devices;
 pub use targets::{Delay, DeviceUse};
 #[cfg(feature = "check")]
 pub(crate) use targets::{by_node, listed_nodes};
+pub(crate) use watchdog::{MISSING_WATCHDOG, lacks_watchdog};
 pub use watchdog::{UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogObstacle, watchdog_timeout_ms};
 
 /// The means of fencing that a configuration has.

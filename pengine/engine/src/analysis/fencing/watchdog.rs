@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::agent::Reading;
+use crate::analysis::careful::is_of_pengined;
 use crate::cib::{Cib, NextChange, Options, RuleInput, parse_interval_ms};
 
 /// The agent of devices that stand for the nodes' own watchdogs.
@@ -99,3 +101,17 @@ pub(super) fn timeout_ms(options: &Options) -> Option<u64> {
         text => parse_interval_ms(text).filter(|&ms| ms > 0).map(u64::from),
     }
 }
+
+/// Whether Pacemaker is told to rely on watchdogs although it has found no sbd. `pengined` may feed a watchdog itself.
+pub(crate) fn lacks_watchdog(cib: &Cib, options: &Options) -> bool {
+    timeout_ms(options).is_some_and(|ms| ms > 0)
+        && !options.have_watchdog
+        && options.given("have-watchdog").is_some()
+        && !is_of_pengined(cib)
+}
+
+pub(crate) const MISSING_WATCHDOG: Reading = Reading {
+    meaning: "The cluster has a watchdog timeout (stonith-watchdog-timeout), but sbd is not running (have-watchdog=false). Pacemaker shuts \
+        down on each node where it finds that",
+    remedy: "remove the watchdog timeout, or enable sbd on all nodes and restart the cluster",
+};

@@ -40,6 +40,24 @@ pub(super) fn all(ties: &Ties<'_>) -> Vec<Candidate> {
         found.extend(moves.map(|measure| Candidate::new(Kind::Correction, topic.clone(), measure)));
     }
     found.extend(references(ties));
+    found.extend(idle_roles(ties));
+    found
+}
+
+/// Takes the promoted role out of constraints that give it to a resource which is never promoted.
+fn idle_roles(ties: &Ties<'_>) -> Vec<Candidate> {
+    let mut found = Vec::new();
+    for &constraint in &ties.constraints {
+        for (end, role) in [("rsc", "rsc-role"), ("with-rsc", "with-rsc-role"), ("rsc", "role")] {
+            let resource = constraint.attr(end).and_then(|name| ties.cluster.find_for_constraint(name));
+            if matches!(constraint.attr(role), Some("Promoted" | "Master"))
+                && resource.is_some_and(|at| !ties.cluster.is_promotable(at))
+            {
+                let measure = set_value(constraint, ValueList::Own, role, Some("Started"));
+                found.push(Candidate::new(Kind::Correction, constraint.id().unwrap_or_default().to_owned(), measure));
+            }
+        }
+    }
     found
 }
 

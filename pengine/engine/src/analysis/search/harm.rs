@@ -6,7 +6,7 @@ use super::candidate::pairs;
 use super::dependencies::{ends_without_primary, stops_under_another};
 use super::ties::{Ties, below, ids_in, is_device};
 use super::{Act, Aim, Course, Step};
-use crate::agent::{Need, has_need};
+use crate::agent::{Need, has_need, is_state_attribute};
 use crate::analysis::explain::{Change, DRBD_CONSTRAINT, Measure, ValueList};
 use crate::analysis::record::Entry;
 use crate::cib::names_in;
@@ -76,8 +76,16 @@ fn of_step(ties: &Ties<'_>, step: &Measure) -> Option<Danger> {
             of_constraint(ties, *ties.constraints.iter().find(|known| known.id() == Some(constraint))?)
         }
         Measure::SetTransient { name, .. } if name.starts_with("master-") => Some(Danger::OutdatedData),
+        Measure::SetTransient { name, .. } | Measure::SetValue { name, .. } if is_agent_state(ties, name) => {
+            Some(Danger::OutdatedData)
+        }
         _ => None,
     }
+}
+
+/// Whether an agent keeps the state of a replication in a node attribute.
+fn is_agent_state(ties: &Ties<'_>, name: &str) -> bool {
+    ties.resources.iter().any(|at| at.attr("type").zip(at.id()).is_some_and(|(agent, id)| is_state_attribute(agent, id, name)))
 }
 
 fn of_option(name: &str, value: &str) -> Option<Danger> {
@@ -182,6 +190,7 @@ fn tightens(constraint: ElementRef<'_>, name: &str, value: &str) -> bool {
                 | ("kind", "Mandatory")
                 | ("symmetrical" | "sequential" | "require-all", "true")
                 | ("with-rsc-role", "Promoted")
+                | ("rsc-role", "Started")
                 | ("first-action", "promote")
                 | ("then-action", "start")
                 | ("loss-policy", "stop" | "fence")

@@ -3,7 +3,7 @@
 use super::ties::Ties;
 use super::trials::{Breadth, Trials};
 use super::{Effort, Events, Expectations, Future, Miss, Solution, additions, corrections, repairs, settings};
-use crate::analysis::explain::{Chain, Hint, Subject, Wait, chains, hints_about, unfenceable};
+use crate::analysis::explain::{Chain, Hint, Observation, Subject, Wait, chains, hints_about, observations_about, unfenceable};
 use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
 use crate::model::Settings;
@@ -22,6 +22,7 @@ pub(crate) struct Outcome {
     pub obstacles: Vec<Chain>,
     pub waits: Vec<Wait>,
     pub hints: Vec<Hint>,
+    pub observations: Vec<Observation>,
     /// The best first. They are dangerous only if no harmless one was found.
     pub solutions: Vec<Solution>,
     pub effort: Effort,
@@ -55,8 +56,10 @@ pub(crate) fn search(
         Trials { cib, settings, events, expectations, ties: &ties, causes: &obstacles, breadth: Breadth::All }
             .solve(candidates, progress);
     let hints = subjects.first().map(|subject| hints_about(start, settings, subject)).unwrap_or_default();
+    let observations =
+        subjects.first().map(|subject| observations_about(start, settings, subject, &obstacles)).unwrap_or_default();
     let waits = unfenceable(&end, settings, &future.course.unfenced);
-    Ok(Outcome { misses, lacks_quorum, obstacles, waits, hints, solutions, effort })
+    Ok(Outcome { misses, lacks_quorum, obstacles, waits, hints, observations, solutions, effort })
 }
 
 fn obstacles(cib: &Cib, settings: &Settings, ties: &Ties<'_>, subjects: &[&str]) -> Vec<Chain> {

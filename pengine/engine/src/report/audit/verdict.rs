@@ -1,6 +1,6 @@
 //! Shows the verdict of an audit. For a healthy cluster of any size it fits one screen.
 
-use crate::analysis::audit::{Assumption, Cause, Caveat, End, Scenario, ScenarioReport, Verdict, WeakPoint};
+use crate::analysis::audit::{Assumption, Cause, End, Scenario, ScenarioReport, Verdict, WeakPoint};
 use crate::analysis::explain::{Chain, Fact};
 use crate::report::Page;
 use crate::report::explain::{section, text_of};
@@ -42,9 +42,9 @@ impl Verdict {
         } else {
             format!("FAILED: {} ({tried}).", problems.join(", "))
         };
-        // That is the gravest gap, also if no scenario shows it.
-        let unfenceable = self.warnings.iter().find(|warning| matches!(warning, Caveat::Unfenceable(_)));
-        verdict + &unfenceable.map_or_else(String::new, |warning| format!(" Warning: {warning}."))
+        // These gaps matter, also if no scenario shows them.
+        let gravest = self.warnings.iter().find(|warning| warning.is_grave());
+        verdict + &gravest.map_or_else(String::new, |warning| format!(" Warning: {warning}."))
     }
 
     /// A service that has failed may still run, for example after a failed stop.

@@ -4,7 +4,7 @@ use std::fmt::{self, Display};
 
 use crate::analysis::audit::{Assumption, Cause, Caveat, End, Scenario};
 use crate::analysis::explain::Chain;
-use crate::analysis::fencing::unusable_device_text;
+use crate::analysis::fencing::{MISSING_WATCHDOG, unusable_device_text};
 use crate::report::explain::chain_passages;
 
 /// How many entries a shortened list has.
@@ -67,6 +67,19 @@ impl Display for Caveat {
             Self::Unfenceable(nodes) => write!(f, "no device can fence {}", listed(nodes, "nodes")),
             Self::Obstacles { node, devices } => write!(f, "{node} can't be fenced, because {}", obstacles_text(devices)),
             Self::Unmonitored(services) => write!(f, "a monitor is missing for {}", listed(services, "services")),
+            Self::NoWatchdog => write!(f, "{}; {}", MISSING_WATCHDOG.meaning.replacen("The", "the", 1), MISSING_WATCHDOG.remedy),
+            Self::NeverJoined(nodes) => write!(
+                f,
+                "the cluster has never seen {}, which may have no vote. Compare the nodes with corosync.conf, and use --quorum if fewer \
+                 are needed",
+                listed(nodes, "nodes")
+            ),
+            Self::Leftovers(nodes) => write!(
+                f,
+                "the CIB lists {}, but corosync.conf doesn't. Remove such a leftover with 'crm_node --force --remove NODE'",
+                listed(nodes, "nodes")
+            ),
+            Self::UntiedStorage(message) => f.write_str(message),
         }
     }
 }
@@ -172,6 +185,12 @@ impl Display for Assumption {
                 )
             }
             Self::Tickets(tickets) => write!(f, "These tickets are granted to this site: {}.", listed(tickets, "tickets")),
+            Self::ClientNetworkWorks(addresses) => write!(
+                f,
+                "The clients' network works. Nothing watches it, so if a node loses the link for {}, nothing fails over. A clone of ping \
+                 or ethmonitor, with a location rule on its attribute, would notice that.",
+                listed(addresses, "addresses")
+            ),
             Self::FencingWorks => write!(f, "Each node can be fenced."),
             Self::FencingKeepsFailing(nodes) => {
                 write!(f, "The fencing of {} has failed, and keeps failing. --assume-fencing lets it succeed.", nodes.join(", "))

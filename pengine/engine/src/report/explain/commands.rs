@@ -40,6 +40,16 @@ pub(super) fn confirm_off(tool: Tool, node: &str) -> String {
     choose(tool, ["pengine node confirm-off {0}", "pcs stonith confirm {0}", "stonith_admin --confirm {0}"], &[node])
 }
 
+pub(super) fn remove_node(tool: Tool, node: &str) -> String {
+    choose(tool, ["pengine node remove {0}", "pcs cluster node clear {0}", "crm_node --force --remove {0}"], &[node])
+}
+
+/// Calls an agent with `start`, `stop` or `monitor`, and bypasses the cluster.
+pub(super) fn run_by_hand(tool: Tool, resource: &str, action: &str) -> String {
+    let (forced, general) = (if action == "monitor" { "check" } else { action }, "crm_resource --resource {0} --force-{2} -VV");
+    choose(tool, [general, "pcs resource debug-{1} {0} --full", general], &[resource, action, forced])
+}
+
 pub(super) fn set_attribute(tool: Tool, node: &str, name: &str) -> String {
     let patterns =
         ["pengine node attribute set {0} {1} VALUE", "pcs node attribute {0} {1}=VALUE", "crm node attribute {0} set {1} VALUE"];

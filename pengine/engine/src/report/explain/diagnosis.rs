@@ -1,8 +1,8 @@
 //! Shows the short answer: the main cause in one sentence, and what helps.
 
 use crate::analysis::explain::{
-    ActionNote, Answer, Caveats, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, NodeVerdict, Obstacle, PromotionNote,
-    Wait,
+    ActionNote, Answer, Caveats, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, NodeVerdict, Observation, Obstacle,
+    PromotionNote, Wait,
 };
 use crate::cib::Score;
 use crate::model::{PrintedKey, Role};
@@ -16,6 +16,7 @@ use super::cause::cause_text;
 use super::chain::{chain_passages, wait_passage};
 use super::difference::action_text;
 use super::facts::{failure_clause, obstacle_text, promotion_text};
+use super::observations::without_coordinator;
 use super::remedy::{general_advice, remedy_item};
 use super::resource::{Detail, part_text};
 use super::text_of;
@@ -73,6 +74,34 @@ impl Diagnosis {
         !self.explanation.runs()
     }
 
+    /// Whether the cluster has a coordinator, so that the plan means something.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_coordinator(&self) -> bool {
+        !self.observations.contains(&Observation::NoCoordinator)
+    }
+
+    /// From when to when the logs may tell of the cause of a failure that [`Self::failures`] names.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn span_of(&self, (_, node, operation, at): (&str, &str, &str, i64)) -> Option<(i64, i64)> {
+        self.chains.iter().find_map(|chain| match &chain.fact {
+            Fact::Failure { node: own, failure, .. }
+                if own == node && failure.operation == operation && failure.at == Some(at) =>
+            {
+                failure.span
+            }
+            _ => None,
+        })
+    }
+
+    /// Drops the guesses about the failures of a primitive, because there is evidence on them.
+    #[doc(hidden)]
+    pub fn note_evidence(&mut self, primitive: &str) {
+        self.observations
+            .retain(|observation| !matches!(observation, Observation::KnownFailure { resource, .. } if resource == primitive));
+    }
+
     /// The parts of [`Diagnosis::to_text`].
     #[doc(hidden)]
     #[must_use]
@@ -84,6 +113,10 @@ impl Diagnosis {
     #[doc(hidden)]
     #[must_use]
     pub fn passages_by_topic(&self) -> Vec<(Topic, Passage)> {
+        if let Some((events, remedies)) = without_coordinator(&self.explanation.resource, &self.observations, self.tool) {
+            let events = events.into_iter().map(|passage| (Topic::Events, passage));
+            return events.chain(remedies.map(|passage| (Topic::Remedies, passage))).collect();
+        }
         // What holds for other resources, too, must not look like a setting of this one.
         let cause = self.answer.as_ref().map(|answer| &answer.cause);
         let is_general = matches!(cause, Some(MainCause::NoFenceDevice | MainCause::MaintenanceMode | MainCause::Held { .. }));
@@ -106,6 +139,7 @@ impl Diagnosis {
             self.chains.iter().any(|chain| matches!(&chain.fact, Fact::Decision { cause } if *cause == answer.cause))
         };
         passages.extend(self.answer.iter().filter(|answer| !is_said(answer)).flat_map(|answer| answer.passages(is_explained)));
+        passages.extend(self.observations.iter().flat_map(Observation::passages));
         let mut passages: Vec<_> = passages.into_iter().map(|passage| (Topic::Events, passage)).collect();
         // Each remedy would end the maintenance, which is not safe before the remote nodes can be reached.
         let remedies = if self.troubles.unconnected.is_empty() { self.what_helps() } else { Vec::new() };
@@ -122,11 +156,17 @@ impl Diagnosis {
             unconnected_passage(&self.troubles.unconnected),
         ];
         passages.extend(assumed.into_iter().flatten().map(|passage| (Topic::Events, passage)));
-        passages.extend(Topic::Remedies.list(if has_trouble { "What helps" } else { "What would change that" }, remedies));
-        let hints = self.hints.iter().map(Hint::to_text);
-        passages.extend(Topic::Findings.list("What 'pengine check' says", hints));
+        passages.extend(Topic::Findings.list("What 'pengine check' says", self.hints.iter().map(Hint::to_text)));
+        let below = self.observations.iter().flat_map(|observation| observation.advice(self.tool)).map(Item::from);
+        passages.extend(
+            Topic::Remedies.list(if has_trouble { "What helps" } else { "What would change that" }, below.chain(remedies)),
+        );
+        passages.extend(Topic::Remedies.list("To find the cause", self.next_steps()));
         let is_held = matches!(cause, Some(MainCause::Held { .. }));
-        let with_change = !has_remedy && !is_held && (self.explanation.change.is_some() || self.hints.is_empty());
+        // A preference would only hide a constraint that has no effect.
+        let has_idle_setting = self.hints.iter().any(|hint| matches!(&*hint.code, "misplaced-setting" | "dangling-reference"));
+        let with_change =
+            !has_remedy && !is_held && !has_idle_setting && (self.explanation.change.is_some() || self.hints.is_empty());
         passages.extend(self.explanation.details(Detail { with_causes: !is_general && !is_explained, with_change }, caveats));
         let companions = self.companions.iter().map(|other| {
             format!(
@@ -183,7 +223,12 @@ impl Diagnosis {
             }
             _ => None,
         });
-        let of_facts = repairs.chain(advice(&self.chains, &waits, &self.troubles, self.tool)).chain(unblocking).map(Item::from);
+        let is_explained = |chain: &&Chain| {
+            let is_about = |observation: &Observation| matches!((observation, &chain.fact), (Observation::MigrationAtShutdown { resource, .. }, Fact::Failure { resource: own, .. }) if own == resource);
+            self.observations.iter().any(is_about)
+        };
+        let unexplained: Vec<Chain> = self.chains.iter().filter(|chain| !is_explained(chain)).cloned().collect();
+        let of_facts = repairs.chain(advice(&unexplained, &waits, &self.troubles, self.tool)).chain(unblocking).map(Item::from);
         let remedies = self.remedies.iter().map(|remedy| remedy_item(remedy, &self.explanation, self.tool));
         let Some(answer) = &self.answer else { return of_facts.chain(remedies).collect() };
         let advice = general_advice(answer, self.tool).into_iter().map(Item::from);

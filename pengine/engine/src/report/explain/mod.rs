@@ -10,6 +10,7 @@ mod diagnosis;
 mod difference;
 mod facts;
 mod node;
+mod observations;
 mod placement;
 mod remedy;
 mod resource;

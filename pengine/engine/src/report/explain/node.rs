@@ -1,6 +1,6 @@
 //! Shows the explanation of a node.
 
-use crate::analysis::explain::{NodeCondition, NodeDiagnosis, Wait};
+use crate::analysis::explain::{NodeCondition, NodeDiagnosis, Observation, Wait};
 use crate::report::passage::{Passage, PassageKind, page_of};
 
 use super::advice::advice;
@@ -8,6 +8,7 @@ use super::assumptions::{
     awaited_daemons_passage, failed_fencing_passages, quorum_passage, unawaited_fencing_passage, unconnected_passage,
 };
 use super::chain::{chain_passages, wait_passage};
+use super::observations::without_coordinator;
 use super::resource::marked_part_text;
 use super::text_of;
 use super::words::condition_text;
@@ -23,6 +24,9 @@ impl NodeDiagnosis {
     #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> Vec<Passage> {
+        if let Some((events, remedies)) = without_coordinator(&self.node, &self.observations, self.tool) {
+            return events.into_iter().chain(remedies).collect();
+        }
         let is_doubtful = self.troubles.unfenced.contains(&self.node)
             || self.waits.iter().any(|wait| matches!(wait, Wait::Fencing { obstacles: Some(_), .. }));
         let state = match self.condition {
@@ -44,7 +48,12 @@ impl NodeDiagnosis {
         passages.extend(unawaited_fencing_passage(&self.waits, &self.troubles.unfenced));
         passages.extend(quorum_passage(&self.troubles.last_voters));
         passages.extend(unconnected_passage(&self.troubles.unconnected));
-        passages.extend(Passage::list("What helps", advice(&self.chains, &self.waits, &self.troubles, self.tool)));
+        passages.extend(self.observations.iter().flat_map(Observation::passages));
+        let below = self.observations.iter().flat_map(|observation| observation.advice(self.tool));
+        passages.extend(Passage::list(
+            "What helps",
+            advice(&self.chains, &self.waits, &self.troubles, self.tool).into_iter().chain(below),
+        ));
         let is_lost = self.condition == NodeCondition::Unclean && !self.is_member;
         passages.extend(Passage::list(
             if is_lost { "Its resources, as last recorded" } else { "Its resources" },

@@ -6,7 +6,7 @@ use super::commands::commands;
 use super::remedy::{condition_text, measure_text, side_effects_text};
 use super::text_of;
 use super::words::names_text;
-use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, Tool, Wait};
+use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, Observation, Tool, Wait};
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::analysis::search::{self, Danger, Effort, Events, Expectations, SideEffect};
 use crate::analysis::simulate::SimulateError;
@@ -40,6 +40,10 @@ pub struct WhyNot {
     pub lacks_quorum: bool,
     /// What `check` finds about the resource that doesn't do what is expected.
     pub hints: Vec<Hint>,
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub(crate) observations: Vec<Observation>,
+    #[cfg_attr(feature = "serde", serde(skip))]
+    tool: Tool,
     /// The smallest harmless changes that make all expectations hold, the best first. Each was tried.
     pub solutions: Vec<Solution>,
     /// Changes that would do so, too, but are dangerous. They are named only if there is no solution.
@@ -86,7 +90,7 @@ impl WhyNot {
         tool: Tool,
         progress: &mut dyn FnMut(usize, usize),
     ) -> Result<Self, SimulateError> {
-        let search::Outcome { misses, lacks_quorum, obstacles, waits, hints, solutions, effort } =
+        let search::Outcome { misses, lacks_quorum, obstacles, waits, hints, observations, solutions, effort } =
             search::search(cib, settings, events, expectations, progress)?;
         let judged = |(index, text): (usize, &&str)| Judged {
             text: (*text).to_owned(),
@@ -111,6 +115,8 @@ impl WhyNot {
             assumes_fenced,
             lacks_quorum,
             hints,
+            observations,
+            tool,
             solutions,
             dangerous,
             effort,
@@ -150,9 +156,13 @@ impl WhyNot {
         passages.extend(obstacles);
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, None)));
         passages.extend(assumed_fencing_passage(&self.assumes_fenced));
+        passages.extend(self.observations.iter().flat_map(Observation::passages));
+        passages.extend(Passage::list("What 'pengine check' says", self.hints.iter().map(Hint::to_text)));
+        passages.extend(Passage::list(
+            "What has to be done first",
+            self.observations.iter().flat_map(|observation| observation.advice(self.tool)),
+        ));
         passages.extend(self.solution_passages());
-        let hints = self.hints.iter().map(Hint::to_text);
-        passages.extend(Passage::list("What 'pengine check' says", hints));
         passages
     }
 

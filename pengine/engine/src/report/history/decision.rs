@@ -2,11 +2,14 @@
 
 use super::cause::Cause;
 use super::entry::HistoryEntry;
+use super::log::LogEntry;
 use super::moment::PlannedChange;
 use super::outcome::Outcome;
 use super::reason::Reason;
 use super::request::Requested;
+use crate::agent::Reading;
 use crate::analysis::explain::Chain;
+use crate::model::PrintedKey;
 use crate::report::document::FORMAT;
 
 /// The decisions of a cluster, oldest first.
@@ -43,6 +46,11 @@ pub struct Decision {
     pub(super) causes: Vec<Cause>,
     /// What led to the changes.
     pub(super) reasons: Vec<Reason>,
+    /// What its transition has run.
+    pub(super) actions: Vec<LogEntry>,
+    /// What is known of the agent that took longest, if the transition was slow.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(super) slowness: Option<&'static Reading>,
     /// All chains that lead to the changes, also those whose facts are old.
     pub(super) chains: Vec<Chain>,
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
@@ -64,6 +72,23 @@ impl Decision {
         self.changes.iter().map(|followed| &followed.change)
     }
 
+    /// What its transition has run, the oldest first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn actions(&self) -> &[LogEntry] {
+        &self.actions
+    }
+
+    /// The failures that have led to it and those of its own actions, each with its resource, node, operation and time.
+    #[doc(hidden)]
+    pub fn failures(&self) -> impl Iterator<Item = (&str, &str, &str, i64)> {
+        let earlier = self.causes.iter().filter_map(|cause| {
+            let Cause::Failure { operation: failed } = cause else { return None };
+            Some((PrintedKey::parse(&failed.key)?.resource, &*failed.node, &*failed.operation, failed.last_change?))
+        });
+        earlier.chain(self.actions.iter().filter_map(LogEntry::failure))
+    }
+
     pub(super) fn of_entry(entry: &HistoryEntry) -> Self {
         Self {
             input: entry.input.clone(),
@@ -73,6 +98,8 @@ impl Decision {
             has_other_changes: false,
             causes: entry.causes.clone(),
             reasons: entry.causes.iter().cloned().map(Reason::from).collect(),
+            actions: Vec::new(),
+            slowness: None,
             chains: Vec::new(),
             request: None,
         }

@@ -8,8 +8,10 @@ use rustc_hash::FxBuildHasher;
 use super::cause::Cause;
 use super::decision::Decision;
 use super::entry::HistoryEntry;
+use super::log::TimeSpent;
 use super::reason::Reason;
 use super::text::{cause_text, single_change_text, time_text};
+use crate::agent::Reading;
 use crate::analysis::explain::{Chain, Explanation};
 use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::CommandChange;
@@ -74,6 +76,16 @@ impl DecisionDetails {
         if planned.is_empty() {
             page.blank();
             page.line("The cluster planned no change of nodes or resources.");
+        }
+        section(&mut page, "What ran", &decision.actions, |page, action| {
+            page.item(format_args!("{}  {}", time_text(action.time), action.to_line()));
+        });
+        if let Some(time) = TimeSpent::of(&decision.actions) {
+            page.blank();
+            page.line(format_args!("{time}."));
+            if let Some(Reading { meaning, remedy }) = decision.slowness {
+                page.line(format_args!("{meaning}. To speed it up, {remedy}."));
+            }
         }
         section(&mut page, "What led to it", &decision.reasons, |page, reason| {
             page.open(reason.text());

@@ -23,11 +23,18 @@ pub(super) struct Marks {
     pub crashed_daemons: Vec<String>,
     /// The input lacks the records of connections, so it doesn't show the true states of remote nodes.
     pub is_probing_remotes: bool,
+    /// The daemon that has saved the input keeps an action log.
+    pub is_logged: bool,
+    /// The id of the transition that was planned from it, in that log.
+    pub transition: Option<String>,
+    /// It is no saved input, but the state of the running cluster.
+    pub is_present: bool,
 }
 
 impl Marks {
     pub fn of(cib: &Cib) -> Self {
         let text = |name| cib.root().attr(name).filter(|text| !text.is_empty()).map(str::to_owned);
+        let transition = cib.root().child("status").and_then(|status| status.attr(Requested::TRANSITION));
         Self {
             author: Author { user: text("update-user"), client: text("update-client"), node: text("update-origin") },
             names_requests: Policy::named_in(cib) == Policy::Careful,
@@ -36,6 +43,9 @@ impl Marks {
             unfenced: nodes_with_attribute(cib, FAILED_FENCING),
             crashed_daemons: Requested::crashed_daemons(cib),
             is_probing_remotes: Requested::is_probing_remotes(cib),
+            is_logged: transition.is_some(),
+            transition: transition.filter(|id| !id.is_empty()).map(str::to_owned),
+            is_present: false,
         }
     }
 

@@ -1,7 +1,7 @@
 //! What a cluster did and why, from the inputs that its scheduler saved.
 //!
 //! A [`Moment`] holds what one input says. A [`Timeline`] links the moments, and tells of each [`Decision`] what was planned, what became
-//! of that, and why.
+//! of that, and why. What became of it is in the action log of `pengined`. Without one, it is inferred from later inputs.
 
 mod cause;
 mod decision;
@@ -9,6 +9,8 @@ mod details;
 mod entry;
 mod facts;
 mod inquiry;
+mod log;
+mod logged_outcome;
 mod marks;
 mod moment;
 mod outcome;
@@ -25,6 +27,7 @@ pub use cause::{Author, Cause, NodeChange, causes};
 pub use decision::{Decision, Decisions, Selection};
 pub use details::{DecisionDetails, TransitionDetails};
 pub use entry::{History, HistoryEntry};
+pub use log::{ActionLog, Actions, Clues, Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
 pub use moment::{Moment, PlannedChange};
 pub use request::Requested;
 pub use timeline::Timeline;

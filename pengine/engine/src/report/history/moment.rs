@@ -45,8 +45,12 @@ pub struct Moment {
     leaving: BTreeMap<String, NodeVerb>,
 }
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 struct Primitive {
+    /// The groups, clones and bundles that it belongs to.
+    parts_of: Vec<String>,
+    /// The type of its agent.
+    agent: Option<String>,
     is_managed: bool,
     is_anonymous_instance: bool,
     waits_for_fencing: bool,
@@ -84,6 +88,12 @@ fn stuck_resources<'s>(schedule: &'s Schedule<'_>) -> BTreeSet<&'s str> {
     &owners(true) - &owners(false)
 }
 
+fn wholes(cluster: &Cluster, resource: &Resource) -> Vec<String> {
+    std::iter::successors(resource.parent, |&parent| cluster[parent].parent)
+        .map(|parent| cluster[parent].xml_id.clone())
+        .collect()
+}
+
 fn configured_primitives(cluster: &Cluster) -> BTreeMap<String, Primitive> {
     let all = cluster.all_resources().into_iter().map(|id| &cluster[id]);
     let entry = |resource: &Resource| {
@@ -91,7 +101,13 @@ fn configured_primitives(cluster: &Cluster) -> BTreeMap<String, Primitive> {
         let is_anonymous_instance = name != resource.id;
         (
             name.to_owned(),
-            Primitive { is_managed: resource.managed, is_anonymous_instance, waits_for_fencing: resource.needs_fencing() },
+            Primitive {
+                parts_of: wholes(cluster, resource),
+                agent: resource.meta("type").map(str::to_owned),
+                is_managed: resource.managed,
+                is_anonymous_instance,
+                waits_for_fencing: resource.needs_fencing(),
+            },
         )
     };
     all.filter(|resource| resource.is_primitive() && !resource.removed).map(entry).collect()
@@ -290,6 +306,15 @@ impl Moment {
         record_name(&self.primitives, resource)
     }
 
+    /// The primitives in a group, clone or bundle.
+    pub(super) fn primitives_of<'m>(&'m self, whole: &'m str) -> impl Iterator<Item = &'m str> {
+        self.primitives.iter().filter(move |(_, one)| one.parts_of.iter().any(|id| id == whole)).map(|(name, _)| name.as_str())
+    }
+
+    pub(super) fn agent_of(&self, resource: &str) -> Option<&str> {
+        self.primitives.get(self.record_name(resource))?.agent.as_deref()
+    }
+
     pub(super) fn is_configured(&self, name: &str) -> bool {
         self.primitives.contains_key(name)
     }
@@ -328,14 +353,8 @@ impl PlannedChange {
     }
 
     fn of(cluster: &Cluster, ids: &FxHashMap<&str, ResourceId>, action: PlannedAction) -> Self {
-        let mut parts_of = Vec::new();
-        if let PlannedAction::Resource(planned) = &action {
-            let mut next = ids.get(planned.resource.as_str()).copied();
-            while let Some(parent) = next.and_then(|id| cluster[id].parent) {
-                parts_of.push(cluster[parent].xml_id.clone());
-                next = Some(parent);
-            }
-        }
+        let resource = if let PlannedAction::Resource(planned) = &action { ids.get(planned.resource.as_str()) } else { None };
+        let parts_of = resource.map(|&id| wholes(cluster, &cluster[id])).unwrap_or_default();
         Self { action, parts_of }
     }
 

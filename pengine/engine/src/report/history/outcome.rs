@@ -1,8 +1,9 @@
-//! What became of a planned change. Only the records of later inputs count as proof.
+//! What became of a planned change. Without an action log, only the records of later inputs count as proof.
 
 use std::iter::once;
 
 use super::cause::was_fenced_and_is_back;
+use super::log::{ActionLog, Ending, LogEntry, LogEvent};
 use super::moment::{Moment, PlannedChange};
 use super::records::Record;
 use super::steps::{Operation, Step, steps_of};
@@ -23,6 +24,8 @@ pub(super) enum Outcome {
     /// A probe found the resource running, so it needed no start.
     FoundRunning,
     Blocked,
+    /// It is running, or the cluster still plans it.
+    InProgress,
     Unknown,
 }
 
@@ -40,12 +43,16 @@ pub(super) struct Course<'m, Later> {
     pub now: &'m Moment,
     /// The later moments, oldest first.
     pub later: Later,
+    pub log: &'m ActionLog,
 }
 
 impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
     /// The change with its outcome. A resource that was stopped and then not started gives two changes.
     pub(super) fn follow(&self, change: &PlannedChange) -> Vec<(PlannedChange, Outcome)> {
         let planned = match &change.action {
+            PlannedAction::Node(planned) if self.is_logged(self.now) => {
+                return vec![(change.clone(), self.of_node(&planned.node, planned.action))];
+            }
             PlannedAction::Node(planned)
                 if planned.action == NodeVerb::Fence
                     && (self.is_confirmed_off(&planned.node) || self.keeps_failing(&planned.node)) =>
@@ -75,6 +82,7 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
                 return halves(change, planned, Outcome::FoundRunning);
             }
             _ if is(Operation::Start, Outcome::FoundRunning) => Outcome::FoundRunning,
+            Outcome::NotDone if any(Outcome::Unknown) && self.is_logged(self.now) => Outcome::Unknown,
             Outcome::NotDone if is(Operation::Stop, Outcome::Done) && is(Operation::Start, Outcome::NotDone) => {
                 return halves(change, planned, Outcome::NotDone);
             }
@@ -86,10 +94,13 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
 
     /// A node that is online again may have been fenced, or may have come back by itself.
     fn of_node(&self, name: &str, verb: NodeVerb) -> Outcome {
+        let is_reset = verb == NodeVerb::Fence && self.has_stopped_launcher(name);
+        if self.is_logged(self.now) && !is_reset {
+            return self.logged_node_change(name, verb);
+        }
         let end = self.later.clone().find(|moment| !moment.plans_for_node(name, verb));
         let is_down = end.and_then(|end| end.node(name)).is_some_and(|node| !node.online && !node.unclean);
         let is_back = verb == NodeVerb::Fence && end.is_some_and(|end| was_fenced_and_is_back(self.now, end, name));
-        let is_reset = verb == NodeVerb::Fence && self.has_stopped_launcher(name);
         if is_down || is_back || is_reset { Outcome::Done } else { Outcome::Unknown }
     }
 
@@ -157,16 +168,24 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
             return if is_replaced || self.is_confirmed_off(node) {
                 Outcome::NotDone
             } else {
-                self.of_node(node, NodeVerb::Fence)
+                // A failed fencing has stopped nothing.
+                Some(self.of_node(node, NodeVerb::Fence))
+                    .filter(|&outcome| outcome != Outcome::Failed)
+                    .unwrap_or(Outcome::NotDone)
             };
         }
         let mut planner = self.now;
         for next in self.later.clone() {
+            let is_logged = self.is_logged(planner);
+            if let Some(outcome) = self.logged_step(planner, name, step) {
+                return outcome;
+            }
             if operation == Operation::Start && self.is_found(name, node, next) {
                 return Outcome::FoundRunning;
             }
-            match progress(planner, next, name, step) {
+            match if is_logged { Progress::Untouched } else { progress(planner, next, name, step) } {
                 Progress::Ended(outcome) => return outcome,
+                Progress::Untouched if !next.plans(name, step) && is_logged => return Outcome::NotDone,
                 Progress::Untouched if !next.plans(name, step) => {
                     return self.of_connection_attempt(name, step, next).unwrap_or(Outcome::NotDone);
                 }
@@ -177,7 +196,46 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
                 Progress::Pending => {}
             }
         }
-        Outcome::Unknown
+        let is_known = self.is_logged(planner) || planner.marks.is_present;
+        self.logged_step(planner, name, step).unwrap_or(if is_known { self.of_last_plan(planner) } else { Outcome::Unknown })
+    }
+
+    /// What the transition has run, the oldest first.
+    pub(super) fn actions(&self) -> Vec<LogEntry> {
+        if self.is_logged(self.now) {
+            return self.logged_actions();
+        }
+        let resources = self.now.changes.iter().filter_map(|change| match &change.action {
+            PlannedAction::Resource(planned) if !planned.blocked => Some(planned),
+            _ => None,
+        });
+        let steps = resources.flat_map(|planned| steps_of(planned).into_iter().map(move |step| (&planned.resource, step)));
+        let mut actions: Vec<LogEntry> =
+            steps.filter_map(|(resource, step)| self.recorded_step(self.now.record_name(resource), step)).collect();
+        actions.sort_by_key(|action| action.time);
+        actions
+    }
+
+    /// What the next input has recorded of a step. It only has the last operation of each resource on each node.
+    fn recorded_step(&self, name: &str, (operation, node): Step<'_>) -> Option<LogEntry> {
+        let is_new = |record: &&Record| !self.now.records.get(name, node).is_some_and(|old| old.is_same(record));
+        let of = |moment: &'m Moment| {
+            moment.records.get(name, node).filter(is_new).filter(|record| record.operation == Some(operation))
+        };
+        let mut records = self.later.clone().map_while(|moment| Some((moment, of(moment)?)));
+        let (moment, record) =
+            records.clone().find(|(_, record)| record.result != EntryResult::Pending).or_else(|| records.next())?;
+        let mut logged = record.call_of(name);
+        if logged.result == Ending::Running && !moment.node(node).is_some_and(|node| node.online) {
+            logged.result = Ending::Unknown;
+        }
+        // Pacemaker records when an operation began, and `pengined` when it ended.
+        let time = record.time?.saturating_sub(if moment.marks.names_requests { record.seconds() } else { 0 });
+        (time >= self.now.time.saturating_sub(CLOCK_DIFFERENCE)).then(|| LogEntry {
+            time,
+            node: node.to_owned(),
+            event: LogEvent::Operation(logged),
+        })
     }
 
     /// An attempt to connect to a remote node has no pending record, so it can end after the plans have chosen another host.
@@ -194,7 +252,7 @@ impl<'m, Later: Iterator<Item = &'m Moment> + Clone> Course<'m, Later> {
             return Some(Outcome::Unknown);
         };
         // Both times are rounded down.
-        let has_begun = record.time.is_some_and(|end| end.saturating_sub(record.seconds) <= dropped.time.saturating_add(1));
+        let has_begun = record.time.is_some_and(|end| end.saturating_sub(record.seconds()) <= dropped.time.saturating_add(1));
         (node == host && has_begun).then_some(if record.result == EntryResult::AsExpected {
             Outcome::Done
         } else {

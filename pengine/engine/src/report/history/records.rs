@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::log::LoggedOperation;
 use super::steps::Operation;
 use crate::analysis::record::{Entry, EntryResult, OUTDATED};
 use crate::cib::Cib;
@@ -19,8 +20,8 @@ pub(super) struct Record {
     /// It has left the resource active, or has found it so.
     pub is_active: bool,
     pub time: Option<i64>,
-    /// How long the operation took, in whole seconds.
-    pub seconds: i64,
+    /// The details of the result, without the name of the resource.
+    details: Box<LoggedOperation>,
     planned_as: Option<(i64, i64)>,
     call: i64,
     /// Somebody has asked for a restart since.
@@ -73,11 +74,21 @@ impl Record {
             result: entry.result()?,
             is_active: entry.has_succeeded() && entry.reported_role().is_some_and(|role| role != Role::Stopped),
             time: entry.changed_at(),
-            seconds: i64::try_from(entry.took_ms().unwrap_or(0) / 1000).unwrap_or(i64::MAX),
+            details: Box::new(LoggedOperation::of_record(entry)),
             planned_as: entry.planned_as(),
             call: entry.call(),
             is_outdated: entry.element().attr("op-digest") == Some(OUTDATED),
         })
+    }
+
+    /// How long the operation took, in whole seconds.
+    pub(super) fn seconds(&self) -> i64 {
+        i64::try_from(self.details.took_ms.unwrap_or(0) / 1000).unwrap_or(i64::MAX)
+    }
+
+    /// The record as the action log would have it.
+    pub(super) fn call_of(&self, resource: &str) -> LoggedOperation {
+        LoggedOperation { resource: resource.to_owned(), ..(*self.details).clone() }
     }
 
     /// Whether both tell of the same call.

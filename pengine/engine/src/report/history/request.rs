@@ -34,6 +34,10 @@ impl Requested {
     #[doc(hidden)]
     pub const PROBING_REMOTES: &str = "probing-remotes";
 
+    /// The name of the attribute with the id of the input's transition in the action log. It is empty if none was planned.
+    #[doc(hidden)]
+    pub const TRANSITION: &str = "transition";
+
     pub(super) fn is_probing_remotes(cib: &Cib) -> bool {
         cib.root().child("status").is_some_and(|status| status.attr(Self::PROBING_REMOTES).is_some())
     }

@@ -8,6 +8,7 @@ use rustc_hash::FxBuildHasher;
 use super::cause::{Author, Cause, NodeChange, counted_resource};
 use super::decision::{Decision, Decisions, FollowedChange};
 use super::entry::{History, HistoryEntry};
+use super::log::{TimeSpent, interruption};
 use super::outcome::Outcome;
 use super::reason::{Bearing, Reason};
 use crate::analysis::explain::{Chain, Fact};
@@ -68,7 +69,11 @@ impl Decision {
         match (shown.is_empty(), self.has_other_changes) {
             (true, true) => format!("no new action. Event: {reasons}"),
             (true, false) => format!("no action. Event: {reasons}"),
-            (false, _) => format!("{}. Cause: {reasons}", changes_text(&shown)),
+            (false, _) => {
+                let time = TimeSpent::of(&self.actions).map_or_else(String::new, |time| format!(". {time}"));
+                let lost = interruption(&self.actions).map_or_else(String::new, |lost| format!(". Then {lost}"));
+                format!("{}. Cause: {reasons}{time}{lost}", changes_text(&shown))
+            }
         }
     }
 }
@@ -211,6 +216,7 @@ fn outcome_text(FollowedChange { change, outcome }: &FollowedChange) -> &'static
         Some(Outcome::Failed) => " [failed]",
         Some(Outcome::NotDone) => " [not done]",
         Some(Outcome::FoundRunning) => " [not done: found running]",
+        Some(Outcome::InProgress) => " [in progress]",
         Some(Outcome::Unknown) => " [outcome unknown]",
     }
 }

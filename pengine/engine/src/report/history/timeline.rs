@@ -1,17 +1,19 @@
 //! The saved inputs of a cluster in their order, also those of several coordinators.
 
+use std::collections::BTreeSet;
 use std::iter::successors;
 
 use super::cause::causes;
 use super::decision::{Decision, FollowedChange, Selection};
 use super::facts::Facts;
 use super::inquiry::{Inquiry, is_event};
+use super::log::{ActionLog, LogEntry, LogEvent, TimeSpent};
 use super::moment::{Moment, PlannedChange};
 use super::outcome::{Course, Outcome};
 use super::trial::Document;
-use crate::agent::SecretNames;
+use crate::agent::{SecretNames, slowness_reading};
 use crate::analysis::careful::Policy;
-use crate::cib::Cib;
+use crate::cib::{Cib, is_instance};
 use crate::crm_language::difference_hiding;
 use crate::model::Settings;
 
@@ -21,6 +23,7 @@ pub struct Timeline {
     places: Vec<Place>,
     /// The marks of all inputs. The input that creates a resource has no history of it yet, so only later ones tell what is private.
     pub(super) secrets: SecretNames,
+    log: ActionLog,
 }
 
 #[derive(Debug, Clone)]
@@ -54,7 +57,45 @@ impl Timeline {
             places.push(Place { name, moment, before, after: None });
         }
         let secrets = places.iter().fold(SecretNames::default(), |all, place| all.with_marks_of(&place.moment.secrets));
-        Self { places, secrets }
+        Self { places, secrets, log: ActionLog::default() }
+    }
+
+    /// Takes the outcomes of plans from a log, as far as it goes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_log(self, log: ActionLog) -> Self {
+        Self { log, ..self }
+    }
+
+    /// All that was done, and all comings and goings that the log knows, the oldest first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn actions(&self, selection: Selection<'_>) -> Vec<LogEntry> {
+        let courses = (0..self.places.len()).filter_map(|at| self.course(at));
+        let inferred = courses.filter(|course| !course.now.marks.is_logged).flat_map(|course| course.actions());
+        let logged =
+            self.log.entries().iter().filter(|entry| !matches!(entry.event, LogEvent::Planned { .. } | LogEvent::Ended { .. }));
+        let members: BTreeSet<&str> = selection
+            .resource
+            .iter()
+            .flat_map(|name| self.places.iter().flat_map(|place| place.moment.primitives_of(name)))
+            .collect();
+        let is_wanted = |entry: &LogEntry| {
+            let is_of = |name| {
+                entry.operation().is_some_and(|call| is_instance(&call.resource, name) || members.contains(&*call.resource))
+            };
+            selection.node.is_none_or(|node| node == entry.node) && selection.resource.is_none_or(is_of)
+        };
+        let mut all: Vec<LogEntry> = inferred.chain(logged.cloned()).filter(is_wanted).collect();
+        all.sort_by_key(|entry| entry.time);
+        all
+    }
+
+    fn course(&self, at: usize) -> Option<Course<'_, impl Iterator<Item = &Moment> + Clone>> {
+        let place = self.places.get(at)?;
+        let after = |place: &&Place| self.places.get(place.after?);
+        let (before, later) = (self.earlier(at).next(), successors(after(&place), after).map(|place| &place.moment));
+        Some(Course { before: before.map(|(_, place)| &place.moment), now: &place.moment, later, log: &self.log })
     }
 
     /// The same, followed by the present state of the cluster. That shows what became of the latest plans.
@@ -62,7 +103,8 @@ impl Timeline {
     #[must_use]
     pub fn until_now(moments: impl IntoIterator<Item = (String, Moment)>, mut cib: Cib, settings: &Settings) -> Self {
         Policy::name_in(&mut cib);
-        let present = Moment::of(&cib, settings);
+        let mut present = Moment::of(&cib, settings);
+        present.marks.is_present = true;
         Self::of(moments.into_iter().chain([(String::new(), present)]))
     }
 
@@ -93,8 +135,7 @@ impl Timeline {
         let now = &place.moment;
         let earlier = self.earlier(at).next();
         let before = earlier.map(|(_, place)| &place.moment);
-        let after = |place: &&Place| self.places.get(place.after?);
-        let course = Course { before, now, later: successors(after(&place), after).map(|place| &place.moment) };
+        let course = self.course(at)?;
         let followed = planned.iter().flat_map(|change| course.follow(change));
         let (called_off, changes): (Vec<_>, Vec<_>) = followed
             .map(|(change, outcome)| FollowedChange { change, outcome: Some(outcome) })
@@ -118,6 +159,9 @@ impl Timeline {
             read,
         };
         let reasons = inquiry.reasons(&causes, &called_off);
+        let actions = course.actions();
+        let slowest = TimeSpent::of(&actions).and_then(|time| time.longest.0.into_iter().max_by_key(|call| call.took_ms));
+        let slowness = slowest.and_then(|call| slowness_reading(now.agent_of(&call.resource)?, &call.operation));
         Some(Decision {
             input: place.name.clone(),
             time: now.time,
@@ -126,6 +170,8 @@ impl Timeline {
             has_other_changes: now.changes.len() > planned.len(),
             causes,
             reasons,
+            actions,
+            slowness,
             chains: facts.leading,
             request: now.marks.request.clone(),
         })

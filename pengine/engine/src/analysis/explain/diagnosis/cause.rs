@@ -373,6 +373,9 @@ pub struct FailureNote {
     /// The cluster's time zone, if the input says it.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) zone: Option<crate::cib::TimeZone>,
+    /// From when to when the logs may tell of its cause, in seconds since the epoch.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) span: Option<(i64, i64)>,
     /// The node has seen that the service was gone while the operation ran into its timeout.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) has_waited_in_vain: bool,

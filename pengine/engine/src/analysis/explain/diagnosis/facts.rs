@@ -3,6 +3,7 @@
 use super::super::NodeCondition;
 use super::super::context::ExplainContext;
 use super::{AttributeTest, FailureNote, LocationNote, MainCause, Obstacle, PromotionNote, SettingNote, SettingPlace};
+use crate::analysis::careful::is_of_pengined;
 use crate::analysis::record::{Entry, remembers_failures};
 use crate::cib::{ElementRef, Score, other_option_name};
 use crate::model::{Cause, FailedOperation, Hold, Location, NodeId, ResourceId, Role, Task, amount};
@@ -23,7 +24,12 @@ impl ExplainContext<'_, '_> {
         let (run, entry) = (self.run, Entry::read(self.run.cib.element(failed.entry)));
         let (operation, at, execution) = (entry.operation().to_owned(), entry.changed_at(), entry.execution());
         let timeout = i64::from(run[failed.resource].failure_timeout_ms / 1000);
+        // Pacemaker records when an operation began, and `pengined` when it ended. A monitor finds what happened since the one before.
+        let took = entry.took_ms().unwrap_or(0).div_ceil(1000);
+        let began = at.map(|at| if is_of_pengined(run.cib) { at.saturating_sub_unsigned(took) } else { at });
         FailureNote {
+            span: began
+                .map(|began| (began.saturating_sub(i64::from(entry.interval_ms() / 1000)), began.saturating_add_unsigned(took))),
             is_fatal: operation == "start" && run.cluster.options.start_failure_is_fatal,
             interval_ms: entry.interval_ms(),
             status: entry.exit_status(),

@@ -11,6 +11,7 @@ mod hints;
 mod measure;
 mod neighbours;
 mod node;
+mod observations;
 mod remedy;
 mod spot;
 mod tool;
@@ -29,6 +30,9 @@ pub use edits::{NewConstraint, ValueList};
 pub(crate) use hints::hints_about;
 pub use measure::{Condition, Measure};
 pub use node::{NodeDiagnosis, diagnose_node};
+pub(crate) use observations::Observation;
+#[cfg(feature = "check")]
+pub(crate) use observations::observations_about;
 pub use remedy::Remedy;
 pub(crate) use spot::Spot;
 pub use tool::Tool;
@@ -70,10 +74,15 @@ pub struct Diagnosis {
     pub later: Vec<LaterAction>,
     /// What `check` finds about the resource and its constraints.
     pub hints: Vec<Hint>,
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub(crate) observations: Vec<Observation>,
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) doubts: Doubts,
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) troubles: Troubles,
+    /// The caller has no evidence on the failures.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) lacks_evidence: bool,
     /// The bundle, if the resource is the clone that the scheduler makes of a bundle's primitive.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) implied_by: Option<String>,
@@ -94,7 +103,13 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
     let answer = context.answer(asked, &chains);
     // A precaution ends with its cause, so no change of the resource helps.
     let is_held = answer.as_ref().is_some_and(|answer| matches!(answer.cause, MainCause::Held { .. }));
-    let remedies = if is_held { Vec::new() } else { context.remedies(asked, &chains) };
+    let mut remedies = if is_held { Vec::new() } else { context.remedies(asked, &chains) };
+    let observations = context.observations(asked, &chains);
+    // An agent that holds back an instance on purpose protects the data.
+    if observations.iter().any(|observation| matches!(observation, Observation::AgentState { reading: Some(_), .. })) {
+        let is_override = |step: &Measure| matches!(step, Measure::SetPromotionScore { .. } | Measure::SetTransient { .. });
+        remedies.retain(|remedy| !remedy.measure.steps().iter().any(is_override));
+    }
     explanation.change = if is_held { None } else { context.smallest_change(asked, node, &remedies)? };
     let answer = answer.map(|answer| Answer { remedies: remedies.clone(), ..answer });
     let (companions, later) = (context.companions(asked), context.later_actions(asked));
@@ -115,6 +130,8 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
         companions,
         later,
         hints,
+        observations,
+        lacks_evidence: false,
         doubts: context.doubts(asked),
         implied_by: bundle.map(|bundle| context.resource_name(bundle)),
         troubles: context.troubles(&context.run.cluster.leaves(asked)),

@@ -2,7 +2,7 @@
 
 use super::super::context::{ExplainContext, with_causes};
 use super::super::{FORMAT, NodeCondition, Part, Unknown, Verdict};
-use super::{Chain, Tool, Troubles, Wait};
+use super::{Chain, Observation, Tool, Troubles, Wait};
 use crate::analysis::careful::{Policy, decide};
 use crate::cib::Cib;
 use crate::model::{ResourceId, Role, Settings, Task};
@@ -29,6 +29,8 @@ pub struct NodeDiagnosis {
     pub waits: Vec<Wait>,
     /// The primitives that run there, or will.
     pub parts: Vec<Part>,
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub(crate) observations: Vec<Observation>,
     #[cfg_attr(feature = "serde", serde(flatten))]
     pub(crate) troubles: Troubles,
     /// The program that commands in the text are for.
@@ -60,13 +62,15 @@ pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeD
         let before = Snapshot::read(cib, &settings).run;
         before.cluster.node_named(name).is_some_and(|node| !before[node].online)
     };
+    let chains = context.chains_of_node(node);
     Ok(NodeDiagnosis {
         format: FORMAT,
         node: context.node_name(node),
         condition: if is_unconnected { NodeCondition::Offline } else { context.condition(node) },
         is_member: run[node].online && !is_unconnected,
         is_fenced: context.fencing_of(node).is_some_and(|action| context.verdict_of(action) == Verdict::Planned),
-        chains: context.chains_of_node(node),
+        observations: context.observations_of_node(node, &chains),
+        chains,
         waits,
         parts,
         troubles: context.troubles(&leaves),

@@ -1,0 +1,140 @@
+//! Writes the action log beside the saved inputs, in numbered files of JSON lines (NODE-59).
+
+use std::fs::{File, OpenOptions};
+use std::io::{self, Write as _};
+use std::os::unix::fs::OpenOptionsExt as _;
+use std::path::{Path, PathBuf};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
+use std::time::{Duration, Instant};
+
+use pengine::history::LogEntry;
+use pengine_host::pacemaker::{ACTION_LOG_PREFIX, ACTION_LOG_SUFFIX};
+use tokio::task::{JoinHandle, spawn_blocking};
+use tracing::{error, warn};
+
+use super::archive::check_room;
+use super::folder;
+
+/// A file is closed when it has this size.
+const FILE_BYTES: u64 = 256 * 1024;
+const MOST_FILES: usize = 32;
+/// How many batches of entries may wait, so that a slow disk doesn't fill the memory.
+const MOST_WAITING: usize = 4096;
+/// How many entries are kept in memory while the disk is full.
+const MOST_UNWRITTEN: usize = 10_000;
+/// Entries are synced after this time. Syncing each one would hold up the disk during a recovery, and the other nodes have them, too.
+const SYNC_DELAY: Duration = Duration::from_secs(1);
+
+/// Writes in a thread beside the event loop.
+#[derive(Debug)]
+pub(crate) struct ActionLogWriter {
+    batches: SyncSender<Vec<LogEntry>>,
+    writing: JoinHandle<()>,
+}
+
+impl ActionLogWriter {
+    pub(crate) fn start(folder: PathBuf) -> Self {
+        let (batches, waiting) = mpsc::sync_channel(MOST_WAITING);
+        Self { batches, writing: spawn_blocking(move || write_all(&folder, &waiting)) }
+    }
+
+    pub(crate) fn append(&self, entries: Vec<LogEntry>) {
+        if self.batches.try_send(entries).is_err() {
+            warn!("some actions are missing from the action log, because the disk is too slow");
+        }
+    }
+
+    /// Waits until everything is written.
+    pub(crate) async fn close(self) {
+        drop(self.batches);
+        if let Err(failure) = self.writing.await {
+            error!("writing the action log failed: {failure}");
+        }
+    }
+}
+
+fn write_all(folder: &Path, waiting: &Receiver<Vec<LogEntry>>) {
+    let (mut unwritten, mut is_failing) = (Vec::new(), false);
+    loop {
+        let next =
+            if unwritten.is_empty() { waiting.recv().map_err(RecvTimeoutError::from) } else { waiting.recv_timeout(SYNC_DELAY) };
+        let is_last = next == Err(RecvTimeoutError::Disconnected);
+        unwritten.extend(next.into_iter().flatten());
+        let result =
+            if unwritten.is_empty() { Ok(()) } else { write_until(folder, &mut unwritten, waiting, Instant::now() + SYNC_DELAY) };
+        if let (Err(error), false) = (&result, is_failing) {
+            warn!("the action log in {} can't be written: {error}", folder.display());
+        }
+        is_failing = result.is_err();
+        unwritten.drain(..unwritten.len().saturating_sub(MOST_UNWRITTEN));
+        if is_last {
+            return;
+        }
+    }
+}
+
+/// Writes some entries and what comes until a time, and syncs that. The file is opened each time, because somebody may have deleted it.
+fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<Vec<LogEntry>>, end: Instant) -> io::Result<()> {
+    check_room(folder)?;
+    let mut file = open_newest(folder)?;
+    loop {
+        // The line break comes first, because a power loss may have cut the last line.
+        let lines = unwritten.iter().map(|entry| Ok(format!("\n{}", serde_json::to_string(entry)?)));
+        file.write_all(lines.collect::<io::Result<String>>()?.as_bytes())?;
+        unwritten.clear();
+        match end.checked_duration_since(Instant::now()).map(|left| waiting.recv_timeout(left)) {
+            Some(Ok(next)) => *unwritten = next,
+            Some(Err(RecvTimeoutError::Timeout | RecvTimeoutError::Disconnected)) | None => return file.sync_data(),
+        }
+    }
+}
+
+/// Opens the newest file, or begins another one and removes the oldest.
+fn open_newest(folder: &Path) -> io::Result<File> {
+    let files = folder::numbered(folder, ACTION_LOG_PREFIX)?;
+    let mut options = OpenOptions::new();
+    options.append(true).create(true).mode(0o600);
+    let number = match files.last() {
+        Some((_, newest)) if newest.metadata()?.len() < FILE_BYTES => return options.open(newest),
+        Some((number, _)) => number + 1,
+        None => 1,
+    };
+    files.iter().rev().skip(MOST_FILES - 1).try_for_each(|(_, old)| folder::remove(old))?;
+    options.open(folder.join(format!("{ACTION_LOG_PREFIX}{number:06}{ACTION_LOG_SUFFIX}")))
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use pengine::history::{ActionLog, LogEvent};
+
+    use super::*;
+
+    fn write(folder: &Path, time: i64, size: usize) {
+        let entry = LogEntry { time, node: "alice".to_owned(), event: LogEvent::Planned { transition: "x".repeat(size) } };
+        write_until(folder, &mut vec![entry], &mpsc::channel().1, Instant::now()).unwrap();
+    }
+
+    fn times(folder: &Path) -> Vec<i64> {
+        let files = folder::numbered(folder, ACTION_LOG_PREFIX).unwrap();
+        let texts: Vec<String> = files.iter().map(|(_, file)| std::fs::read_to_string(file).unwrap()).collect();
+        texts.iter().flat_map(|text| ActionLog::parse(text)).map(|entry| entry.time).collect()
+    }
+
+    /// NODE-59: the action log is bounded.
+    #[test]
+    fn the_oldest_entries_make_room() {
+        let folder = tempfile::tempdir().unwrap();
+        (0..40).for_each(|time| write(folder.path(), time, 300_000));
+        assert_eq!(times(folder.path()), Vec::from_iter(8..40));
+    }
+
+    #[test]
+    fn a_line_that_a_power_loss_has_cut_spoils_no_other() {
+        let folder = tempfile::tempdir().unwrap();
+        write(folder.path(), 1, 1);
+        open_newest(folder.path()).unwrap().write_all(b"\n{\"time\":2,\"no").unwrap();
+        write(folder.path(), 3, 1);
+        assert_eq!(times(folder.path()), [1, 3]);
+    }
+}

@@ -1,0 +1,157 @@
+//! Finds the lines of a failure's time in logs. That is the evidence where Pacemaker runs, which collects none.
+
+mod line;
+
+use std::collections::BTreeMap;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::Duration;
+
+use pengine::agent::SecretNames;
+use pengine::explain::Diagnosis;
+use pengine::{Cib, Masks};
+use pengine_control::{ClueSource, Evidence};
+use pengine_controller::verdict::lines::{clues, is_alarming};
+use pengine_host::pacemaker::{Report, find_program, output_for};
+
+use self::line::Line;
+use super::cluster::files::host_name;
+use super::output::print_note;
+
+const PACEMAKER_LOG: &str = "/var/log/pacemaker/pacemaker.log";
+/// How many seconds before and after an operation count, because times are rounded.
+const MARGIN: i64 = 1;
+/// Time zones differ from UTC by multiples of this, in seconds, and by at most so many of them.
+const QUARTER: i64 = 900;
+const MOST_QUARTERS: i64 = 56;
+/// The programs that only tell what the cluster made of a failure.
+const CLUSTER: [&str; 10] = ["pacemaker", "pengine", "corosync", "crm", "cib", "attrd", "stonith", "lrmd", "pcs", "sbd"];
+/// How Pacemaker introduces what an agent has printed.
+const AGENT_OUTPUT: [&str; 3] = ["stderr", "error output", "output ["];
+
+/// A failure with the time that matters for it.
+struct Failure<'f> {
+    resource: &'f str,
+    node: &'f str,
+    operation: &'f str,
+    span: (i64, i64),
+}
+
+fn failures(diagnosis: &Diagnosis) -> impl Iterator<Item = Failure<'_>> {
+    diagnosis.failures().into_iter().filter_map(|failure @ (resource, node, operation, _)| {
+        let (began, ended) = diagnosis.span_of(failure)?;
+        Some(Failure { resource, node, operation, span: (began.saturating_sub(MARGIN), ended.saturating_add(MARGIN)) })
+    })
+}
+
+fn is_same_host(one: &str, other: &str) -> bool {
+    one.split('.').next().zip(other.split('.').next()).is_some_and(|(one, other)| one.eq_ignore_ascii_case(other))
+}
+
+/// The logs of this machine, if one of the failures has happened here.
+pub(super) fn of_this_machine(diagnosis: &Diagnosis) -> Vec<(PathBuf, String)> {
+    let Some(failure) = host_name().ok().and_then(|host| failures(diagnosis).find(|failure| is_same_host(failure.node, &host)))
+    else {
+        return Vec::new();
+    };
+    let mut logs = Vec::new();
+    match Report::end_of_log(Path::new(PACEMAKER_LOG)) {
+        Ok(text) => logs.push((PathBuf::from(PACEMAKER_LOG), text)),
+        Err(error) if error.kind() == ErrorKind::NotFound => {}
+        Err(error) => print_note(format_args!("{PACEMAKER_LOG} may show the cause, but can't be read: {error}")),
+    }
+    if let Some(program) = find_program("journalctl") {
+        let mut command = Command::new(program);
+        command.args(["--quiet", "--no-pager", "--output=short-iso", "--lines=5000"]);
+        command.args([format!("--since=@{}", failure.span.0), format!("--until=@{}", failure.span.1.saturating_add(1))]);
+        match output_for(&mut command, &[], Duration::from_secs(10)) {
+            Ok(output) => logs.push((PathBuf::from("journal"), String::from_utf8_lossy(&output.stdout).into_owned())),
+            Err(error) => print_note(format_args!("the journal may show the cause, but can't be read: {error}")),
+        }
+    }
+    logs
+}
+
+/// The evidence that some logs have on the failures of a diagnosis, with the secrets of the CIB masked.
+pub(super) fn evidence(diagnosis: &Diagnosis, cib: &Cib, logs: &[(PathBuf, String)]) -> Vec<Evidence> {
+    let masks = Masks::of(SecretNames::default(), || [cib.clone()].into_iter());
+    let of_failure = |failure: Failure<'_>| {
+        let mut evidence = Evidence::default();
+        (evidence.node, evidence.resource, evidence.operation) =
+            (failure.node.into(), failure.resource.into(), failure.operation.into());
+        (evidence.began, evidence.ended) = failure.span;
+        for (path, lines) in failure.lines_in(logs) {
+            let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+            let mut found = clues(&ClueSource::File { path: name }, lines.iter().map(|line| masks.hide(line)).collect());
+            // Reports have the same line in several logs.
+            found.retain(|clue| {
+                !evidence.clues.iter().any(|known| known.text.split_whitespace().eq(clue.text.split_whitespace()))
+            });
+            evidence.clues.extend(found);
+        }
+        (!evidence.clues.is_empty()).then_some(evidence)
+    };
+    failures(diagnosis).filter_map(of_failure).collect()
+}
+
+impl Failure<'_> {
+    /// The lines of each log that may tell the cause.
+    fn lines_in<'l>(&self, logs: &'l [(PathBuf, String)]) -> Vec<(&'l Path, Vec<&'l str>)> {
+        let year = jiff::Timestamp::from_second(self.span.0).map_or(1970, |time| jiff::tz::Offset::UTC.to_datetime(time).year());
+        let near = |(path, text): &'l (PathBuf, String)| {
+            let is_own = |line: &Line<'_>| match line.host {
+                Some(host) => is_same_host(host, self.node),
+                None => {
+                    path == Path::new(PACEMAKER_LOG) || path.iter().any(|name| is_same_host(&name.to_string_lossy(), self.node))
+                }
+            };
+            let is_near = |line: &Line<'_>| line.time.abs_diff(self.span.0) <= (QUARTER * (MOST_QUARTERS + 8)).unsigned_abs();
+            (
+                path.as_path(),
+                text.lines().filter_map(|line| Line::parse(line, year)).filter(is_near).filter(is_own).collect::<Vec<_>>(),
+            )
+        };
+        let logs: Vec<_> = logs.iter().map(near).collect();
+        let shift = self.zone_of(logs.iter().flat_map(|(_, lines)| lines));
+        let is_wanted = |line: &&Line<'_>| {
+            let time = if line.has_zone { Some(line.time) } else { shift.map(|shift| line.time - shift) };
+            time.is_some_and(|time| self.covers(time)) && self.is_telling(line)
+        };
+        logs.iter().map(|(path, lines)| (*path, lines.iter().filter(is_wanted).map(|line| line.text).collect())).collect()
+    }
+
+    fn covers(&self, time: i64) -> bool {
+        (self.span.0..=self.span.1).contains(&time)
+    }
+
+    fn is_named_in(&self, text: &str) -> bool {
+        let words = text.split(|letter: char| !letter.is_alphanumeric() && !"-_.".contains(letter));
+        words
+            .filter_map(|word| word.strip_prefix(self.resource))
+            .any(|rest| rest.is_empty() || rest.strip_prefix('_').is_some_and(|rest| rest.starts_with(self.operation)))
+    }
+
+    /// By how many seconds the local time of the node is ahead of UTC. The lines in which the cluster reports the failure show that.
+    fn zone_of<'l>(&self, lines: impl Iterator<Item = &'l Line<'l>>) -> Option<i64> {
+        let mut votes: BTreeMap<i64, usize> = BTreeMap::new();
+        for line in lines.filter(|line| !line.has_zone && self.is_named_in(line.text) && is_alarming(line.text)) {
+            for shift in
+                (-MOST_QUARTERS..=MOST_QUARTERS).map(|quarters| quarters * QUARTER).filter(|shift| self.covers(line.time - shift))
+            {
+                *votes.entry(shift).or_default() += 1;
+            }
+        }
+        votes.into_iter().max_by_key(|&(shift, count)| (count, -shift.abs())).map(|(shift, _)| shift)
+    }
+
+    fn is_telling(&self, line: &Line<'_>) -> bool {
+        match line.writer().split_once('(') {
+            Some((_, resource)) => self.is_named_in(resource),
+            None if CLUSTER.iter().any(|name| line.writer().starts_with(name)) => {
+                self.is_named_in(line.text) && AGENT_OUTPUT.iter().any(|mark| line.text.contains(mark))
+            }
+            None => is_alarming(line.text),
+        }
+    }
+}

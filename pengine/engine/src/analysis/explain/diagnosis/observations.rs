@@ -1,0 +1,206 @@
+//! What the input shows of the layers below the scheduler: corosync, the agents and the fence devices.
+
+use std::collections::BTreeSet;
+
+use super::super::context::ExplainContext;
+use super::{Chain, Fact, FailureNote, NodeEvent};
+use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_state_attribute, state_reading};
+use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
+use crate::analysis::membership::{has_no_coordinator, never_joined};
+use crate::analysis::record::Entry;
+use crate::cib::ElementRef;
+use crate::model::{Cluster, NodeId, ResourceId, Role};
+use crate::read::history::matching::base_name;
+
+/// Something that no decision of the scheduler tells, and that may be the real cause.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Observation {
+    /// Nobody runs the scheduler, so its decisions mean nothing.
+    NoCoordinator,
+    /// The configuration relies on a watchdog that isn't there.
+    NoWatchdog,
+    /// There is no quorum, although corosync could grant it. These nodes have not been there since the cluster began.
+    WaitsForAll { absent: Vec<String> },
+    /// One of two nodes has lost the quorum with the other.
+    NoQuorumAlone,
+    /// Corosync has lost a node.
+    LostToken { node: String },
+    /// A node was lost in the middle of an operation.
+    Interrupted { node: String, resource: String, operation: String, reading: Option<&'static Reading> },
+    /// A configured node has never been a member.
+    NeverJoined { node: String },
+    /// The attributes in which an agent keeps its state, by node. With a reading, it holds back an instance on purpose.
+    AgentState { nodes: Vec<(String, Vec<(String, String)>)>, reading: Option<&'static Reading> },
+    /// What the failure of a resource usually means.
+    KnownFailure { resource: String, reading: &'static Reading },
+    /// A live migration has failed while its source was shutting down.
+    MigrationAtShutdown { resource: String, node: String },
+    /// The nodes, each with the online nodes that can fence it. `stopped` is the explained device, if it doesn't run and is still used.
+    Fencers { targets: Vec<(String, Vec<String>)>, stopped: Option<String> },
+}
+
+impl ExplainContext<'_, '_> {
+    /// The observations about a resource, which has these causes.
+    pub(super) fn observations(&self, resource: ResourceId, chains: &[Chain]) -> Vec<Observation> {
+        let mut found = self.of_cluster();
+        if found.contains(&Observation::NoCoordinator) {
+            return found;
+        }
+        let cluster = &self.run.cluster;
+        let mut concerned = vec![resource];
+        for chain in chains {
+            let (observation, named) = match &chain.fact {
+                Fact::Failure { resource, node, failure, is_over: false, .. } => {
+                    (self.of_failure(resource, node, failure), Some(resource))
+                }
+                Fact::Node { node, event: NodeEvent::Lost | NodeEvent::ManagerGone } => {
+                    found.extend(cluster.node_named(node).into_iter().flat_map(|node| self.interrupted(node)));
+                    (None, None)
+                }
+                Fact::NoPrimary { resource, .. } | Fact::PromotionScore { resource, .. } => (None, Some(resource)),
+                _ => (None, None),
+            };
+            found.extend(observation);
+            concerned.extend(named.and_then(|name| self.resource(name).ok()));
+        }
+        let tops: BTreeSet<ResourceId> = concerned.into_iter().map(|at| cluster.top_of(at)).collect();
+        found.extend(tops.into_iter().filter_map(|top| self.agent_state(top)));
+        if cluster[resource].fencing_device {
+            let is_stopped = !cluster.is_active(resource);
+            found.extend(self.fencers(&cluster.node_order, is_stopped.then(|| cluster[resource].xml_id.as_str())));
+        }
+        let mut distinct = Vec::new();
+        for observation in found {
+            distinct.extend((!distinct.contains(&observation)).then_some(observation));
+        }
+        distinct
+    }
+
+    /// The observations about a node, which has these causes.
+    pub(super) fn observations_of_node(&self, id: NodeId, chains: &[Chain]) -> Vec<Observation> {
+        let (mut found, node) = (self.of_cluster(), &self.run[id]);
+        if found.contains(&Observation::NoCoordinator) {
+            return found;
+        }
+        let interrupted = self.interrupted(id);
+        let is_lost =
+            |chain: &Chain| matches!(&chain.fact, Fact::Node { node: lost, event: NodeEvent::Lost } if *lost == node.name);
+        let is_explained = interrupted.iter().any(|one| matches!(one, Observation::Interrupted { reading: Some(_), .. }));
+        found.extend(interrupted);
+        if chains.iter().any(is_lost) && !node.is_remote_kind() && !is_explained {
+            found.push(Observation::LostToken { node: node.name.clone() });
+        }
+        if self.run.cluster.has_quorum && never_joined(self.run.cib, &self.run.cluster).contains(&id) {
+            found.push(Observation::NeverJoined { node: node.name.clone() });
+        }
+        // The waits tell of a node that has to be fenced now.
+        found.extend(self.fencers(&[id], None).filter(|_| node.online && !node.unclean));
+        found
+    }
+
+    fn of_cluster(&self) -> Vec<Observation> {
+        let (cib, cluster) = (self.run.cib, &self.run.cluster);
+        let mut found = Vec::from_iter(lacks_watchdog(cib, &cluster.options).then_some(Observation::NoWatchdog));
+        if has_no_coordinator(cib) {
+            found.insert(0, Observation::NoCoordinator);
+        } else if !cluster.has_quorum && cluster.options.no_quorum_policy != crate::cib::NoQuorumPolicy::Ignore {
+            let members = || cluster.node_order.iter().filter(|&&node| !cluster[node].is_remote_kind());
+            let (all, online) = (members().count(), members().filter(|&&node| cluster[node].online).count());
+            let absent: Vec<String> = never_joined(cib, cluster).into_iter().map(|node| self.node_name(node)).collect();
+            if !absent.is_empty() && online >= Cluster::usual_quorum(all) {
+                found.push(Observation::WaitsForAll { absent });
+            } else if (all, online) == (2, 1) {
+                found.push(Observation::NoQuorumAlone);
+            }
+        }
+        found
+    }
+
+    fn of_failure(&self, resource: &str, node: &str, failure: &FailureNote) -> Option<Observation> {
+        let cluster = &self.run.cluster;
+        if failure.operation == "migrate_to" && cluster.node_named(node).is_some_and(|node| cluster[node].shutting_down) {
+            return Some(Observation::MigrationAtShutdown { resource: resource.to_owned(), node: node.to_owned() });
+        }
+        let leaf = &cluster[*cluster.leaves(self.resource(resource).ok()?).first()?];
+        let failed = Failed {
+            class: leaf.meta("class")?,
+            agent: leaf.meta("type")?,
+            operation: &failure.operation,
+            exit_status: failure.has_exit_status().then_some(failure.status),
+            reason: failure.reason.as_deref().unwrap_or_default(),
+        };
+        Some(Observation::KnownFailure { resource: leaf.xml_id.clone(), reading: failed.reading()? })
+    }
+
+    /// The operations that a lost node has not finished.
+    fn interrupted(&self, id: NodeId) -> Vec<Observation> {
+        let (run, node) = (self.run, &self.run[id]);
+        let mut states = run.cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+        let state = states.find(|state| state.attr("uname") == Some(&node.name)).filter(|_| node.unclean && !node.online);
+        let pending = state.into_iter().flat_map(Entry::all_below).filter(|entry| entry.is_pending() && entry.interval_ms() == 0);
+        let observation = |entry: Entry<'_>| {
+            let resource = base_name(entry.element().parent()?.id()?);
+            let is_risky = entry.operation() == "stop" && self.definition(resource).is_some_and(is_risky_mount);
+            Some(Observation::Interrupted {
+                node: node.name.clone(),
+                resource: resource.to_owned(),
+                operation: if entry.is_probe() { "probe" } else { entry.operation() }.to_owned(),
+                reading: is_risky.then_some(&RISKY_BIND_MOUNT),
+            })
+        };
+        pending.filter_map(observation).collect()
+    }
+
+    fn agent_state(&self, top: ResourceId) -> Option<Observation> {
+        let cluster = &self.run.cluster;
+        let leaves = cluster.leaves(top);
+        let has_primary = leaves.iter().any(|&leaf| cluster[leaf].role == Role::Promoted);
+        leaves.iter().filter(|_| cluster[top].is_clone()).find_map(|&leaf| {
+            let (agent, id) = (cluster[leaf].meta("type")?, &cluster[leaf].xml_id);
+            let state_of = |&node: &NodeId| {
+                let own = cluster[node].attributes.iter().filter(|(name, _)| is_state_attribute(agent, id, name));
+                (self.node_name(node), own.map(|(name, value)| (name.to_string(), value.to_string())).collect::<Vec<_>>())
+            };
+            let mut nodes: Vec<_> =
+                cluster.node_order.iter().filter(|&&node| !cluster.is_bundle_node(node)).map(state_of).collect();
+            let reading = state_reading(agent, &Vec::from_iter(nodes.iter().map(|(_, state)| &state[..])), has_primary);
+            nodes.retain(|(_, state)| !state.is_empty());
+            (!nodes.is_empty()).then_some(Observation::AgentState { nodes, reading })
+        })
+    }
+
+    fn fencers(&self, targets: &[NodeId], stopped: Option<&str>) -> Option<Observation> {
+        let cluster = &self.run.cluster;
+        let setup =
+            (cluster.options.fencing_enabled && self.has_state()).then(|| FenceSetup::read(self.run.cib, self.run.settings))?;
+        let of_target = |&target: &NodeId| {
+            let name = &cluster[target].name;
+            let others: Vec<&str> = callers(cluster, target).into_iter().filter(|caller| caller != name).collect();
+            let able = others.iter().filter(|caller| setup.can_be_fenced_by(name, &[caller])).map(|&caller| caller.to_owned());
+            (!others.is_empty()).then(|| (name.clone(), able.collect()))
+        };
+        let targets: Vec<_> = targets.iter().filter(|&&node| !cluster.is_guest(node)).filter_map(of_target).collect();
+        let stopped = stopped.filter(|id| setup.disabled_devices().all(|disabled| disabled != *id)).map(str::to_owned);
+        (!targets.is_empty()).then_some(Observation::Fencers { targets, stopped })
+    }
+}
+
+/// The same as [`is_risky_bind_mount`], for the element of a primitive.
+fn is_risky_mount(primitive: ElementRef<'_>) -> bool {
+    let pairs = || primitive.children_named("instance_attributes").flat_map(ElementRef::children);
+    let parameter = |name: &str| pairs().find(|pair| pair.attr("name") == Some(name))?.attr("value");
+    is_risky_bind_mount(primitive.attr("type").unwrap_or_default(), parameter)
+}
+
+/// The observations about a resource with this name, which has these causes.
+#[cfg(feature = "check")]
+pub(crate) fn observations_about(
+    cib: &crate::cib::Cib,
+    settings: &crate::model::Settings,
+    name: &str,
+    chains: &[Chain],
+) -> Vec<Observation> {
+    let schedule = crate::schedule(cib, settings);
+    let context = ExplainContext::of(&schedule);
+    context.resource(name).map(|resource| context.observations(resource, chains)).unwrap_or_default()
+}

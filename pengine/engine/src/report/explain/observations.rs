@@ -1,0 +1,227 @@
+//! Says what the input shows of the layers below the scheduler, and what helps there.
+
+use super::commands::{confirm_off, remove_node, run_by_hand};
+use super::words::names_text;
+use crate::agent::Reading;
+use crate::analysis::explain::{Diagnosis, Fact, Observation, Tool};
+use crate::analysis::fencing::MISSING_WATCHDOG;
+use crate::cib::TimeZone;
+use crate::read::history::matching::base_name;
+use crate::report::passage::{Item, Passage, PassageKind};
+
+/// How many nodes a list shows.
+const SHOWN_NODES: usize = 8;
+
+impl Observation {
+    pub(super) fn passages(&self) -> Vec<Passage> {
+        let meaning = |reading: &Option<&Reading>| {
+            reading.map(|reading| Passage::new(PassageKind::Sequel, format!("{}.", reading.meaning)))
+        };
+        let (text, items, sequel) = match self {
+            Self::NoCoordinator => {
+                let text = "The cluster has no coordinator (DC): no node has joined it. So nothing is planned, started or fenced, and all nodes \
+                    look unclean. That is normal in the first minute after a start. If it lasts, the fault is below the scheduler, usually \
+                    in corosync.";
+                (text.to_owned(), Vec::new(), None)
+            }
+            Self::NoWatchdog => (format!("{}.", MISSING_WATCHDOG.meaning), Vec::new(), None),
+            Self::WaitsForAll { absent } => {
+                let text = format!(
+                    "The cluster has not seen {} since it started. With wait_for_all, which two_node switches on, corosync grants no quorum \
+                     until it has seen all nodes once.",
+                    names_text(absent)
+                );
+                (text, Vec::new(), None)
+            }
+            Self::NoQuorumAlone => {
+                let text = "One of two nodes keeps quorum only if corosync.conf sets two_node, or if it has the vote of a quorum device. With \
+                    two_node, a node that has restarted corosync also waits until it has seen the other one (wait_for_all).";
+                (text.to_owned(), Vec::new(), None)
+            }
+            Self::LostToken { node } => {
+                let text = format!(
+                    "Corosync has had no answer from {node} within its token timeout. Either {node} has crashed or was reset, or it is \
+                     still running, and was paused, overloaded or cut off from the cluster network."
+                );
+                (text, Vec::new(), None)
+            }
+            Self::Interrupted { node, resource, operation, reading } => {
+                (format!("{node} was lost during the {operation} of {resource}."), Vec::new(), meaning(reading))
+            }
+            Self::NeverJoined { node } => {
+                let text = format!(
+                    "{node} has not been a member since the cluster started. If corosync.conf doesn't list it, it has no vote, and is only \
+                     a leftover in the CIB."
+                );
+                (text, Vec::new(), None)
+            }
+            Self::AgentState { nodes, reading } => {
+                let line = |(node, state): &(String, Vec<(String, String)>)| {
+                    format!("{node}: {}", Vec::from_iter(state.iter().map(|(name, value)| format!("{name}={value}"))).join(", "))
+                };
+                (
+                    "The agent keeps its state in these node attributes:".to_owned(),
+                    nodes.iter().map(line).collect(),
+                    meaning(reading),
+                )
+            }
+            Self::KnownFailure { resource, reading } => {
+                (format!("About the failure of {resource}: {}.", uncapitalized(reading.meaning)), Vec::new(), None)
+            }
+            Self::MigrationAtShutdown { resource, node } => {
+                let text = format!(
+                    "The migration of {resource} failed while {node} was shutting down. During a reboot, systemd stops the hypervisor's \
+                     services and the guests at the same time as the cluster, unless the units are ordered. A longer timeout doesn't help then."
+                );
+                (text, Vec::new(), None)
+            }
+            Self::Fencers { targets, stopped } => fencers_text(targets, stopped.as_deref()),
+        };
+        let more = (items.len() > SHOWN_NODES).then(|| format!("and {} more nodes", items.len() - SHOWN_NODES));
+        let items = items.into_iter().take(SHOWN_NODES).chain(more).map(Item::from).collect();
+        [Passage { kind: PassageKind::Sentence, text, items }].into_iter().chain(sequel).collect()
+    }
+
+    pub(super) fn advice(&self, tool: Tool) -> Vec<String> {
+        match self {
+            Self::NoCoordinator => vec![
+                "on each node, run 'corosync-quorumtool -s' and 'journalctl --boot --unit corosync'".to_owned(),
+                "check that corosync.conf is the same on all nodes, lists each node under its name, and has a quorum section with \
+                 'provider: corosync_votequorum'"
+                    .to_owned(),
+                "check that the nodes reach each other on corosync's ports (UDP 5405), and not by a loopback address".to_owned(),
+            ],
+            Self::NoWatchdog => vec![MISSING_WATCHDOG.remedy.to_owned()],
+            Self::WaitsForAll { absent } => {
+                let confirmations = Vec::from_iter(absent.iter().map(|node| confirm_off(tool, node))).join("; ");
+                let absent = names_text(absent);
+                vec![
+                    format!("start the cluster on {absent}; 'corosync-quorumtool -s' shows the flag WaitForAll and the votes"),
+                    format!(
+                        "only after you have verified that the power of {absent} is off: corosync-cmapctl -s quorum.cancel_wait_for_all \
+                         u8 1; {confirmations}"
+                    ),
+                ]
+            }
+            Self::NoQuorumAlone => {
+                vec!["check the votes and flags with 'corosync-quorumtool -s'. For the future, set two_node: 1, or add a quorum device".to_owned()]
+            }
+            Self::LostToken { node } => vec![format!(
+                "read the end of the log of {node} ('journalctl --boot -1' after a reset), and 'journalctl --unit corosync' on another node. If \
+                 {node} was still running, look for snapshots, backups and network faults, and raise the token timeout or add a second link"
+            )],
+            Self::Interrupted { resource, reading: Some(reading), .. } => vec![format!("for {resource}, {}", reading.remedy)],
+            Self::Interrupted { node, resource, operation, .. } => {
+                vec![format!("if {node} is lost during the {operation} of {resource} again, find out what that agent does to the node")]
+            }
+            Self::NeverJoined { node } => vec![format!("start the cluster on {node}, or if it is a leftover: {}", remove_node(tool, node))],
+            Self::AgentState { reading, .. } => reading.iter().map(|reading| reading.remedy.to_owned()).collect(),
+            Self::KnownFailure { reading, .. } => vec![reading.remedy.to_owned()],
+            Self::MigrationAtShutdown { node, .. } => vec![
+                format!("put {node} into standby before you reboot it, and wait until its guests have moved"),
+                "or make the cluster stop first: add Wants= and After= for libvirtd.service and virt-guest-shutdown.target to a drop-in for \
+                 resource-agents-deps.target, and disable libvirt-guests.service"
+                    .to_owned(),
+            ],
+            Self::Fencers { .. } => Vec::new(),
+        }
+    }
+}
+
+fn uncapitalized(sentence: &str) -> String {
+    let (first, rest) = sentence.split_once(' ').unwrap_or((sentence, ""));
+    let is_name = first.chars().skip(1).any(char::is_uppercase);
+    format!("{} {rest}", if is_name { first.to_owned() } else { first.to_lowercase() })
+}
+
+fn fencers_text(targets: &[(String, Vec<String>)], stopped: Option<&str>) -> (String, Vec<String>, Option<Passage>) {
+    let line = |(target, callers): &(String, Vec<String>)| match callers.len() {
+        0 => format!("{target} can't be fenced by any online node"),
+        1..=3 => format!("{target} can be fenced by {}", names_text(callers)),
+        count => format!("{target} can be fenced by {count} nodes"),
+    };
+    let remark = stopped.map(|device| {
+        let text = format!(
+            "The cluster uses {device} for fencing even while it is stopped, unless it is disabled or banned by a constraint."
+        );
+        Passage::new(PassageKind::Sequel, text)
+    });
+    let mut targets = Vec::from_iter(targets);
+    targets.sort_by_key(|(_, callers)| !callers.is_empty());
+    match targets[..] {
+        [only] => (format!("According to the configuration, {}.", line(only)), Vec::new(), remark),
+        _ => ("According to the configuration:".to_owned(), targets.into_iter().map(line).collect(), remark),
+    }
+}
+
+#[cfg(feature = "serde")]
+impl serde::Serialize for Observation {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let kind = match self {
+            Self::NoCoordinator => "no_coordinator",
+            Self::NoWatchdog => "no_watchdog",
+            Self::WaitsForAll { .. } => "wait_for_all",
+            Self::NoQuorumAlone => "no_quorum_alone",
+            Self::LostToken { .. } => "lost_token",
+            Self::Interrupted { .. } => "interrupted",
+            Self::NeverJoined { .. } => "never_joined",
+            Self::AgentState { .. } => "agent_state",
+            Self::KnownFailure { .. } => "known_failure",
+            Self::MigrationAtShutdown { .. } => "migration_at_shutdown",
+            Self::Fencers { .. } => "fencers",
+        };
+        let text = super::text_of(crate::report::passage::page_of(&self.passages())).trim_end().to_owned();
+        crate::report::document::ReasonNote { kind, text }.serialize(serializer)
+    }
+}
+
+/// The answer to any question about a cluster that has no coordinator. `None` if it has one.
+pub(super) fn without_coordinator(
+    subject: &str,
+    observations: &[Observation],
+    tool: Tool,
+) -> Option<(Vec<Passage>, Option<Passage>)> {
+    observations.contains(&Observation::NoCoordinator).then(|| {
+        let headline = Passage::new(PassageKind::Sentence, format!("The state of {subject} is unknown."));
+        let passages = [headline].into_iter().chain(observations.iter().flat_map(Observation::passages));
+        (passages.collect(), Passage::list("What helps", observations.iter().flat_map(|observation| observation.advice(tool))))
+    })
+}
+
+impl Diagnosis {
+    /// Lets the text say where to look for the cause of the last failure, because the caller has no evidence on it.
+    #[doc(hidden)]
+    pub fn note_lack_of_evidence(&mut self) {
+        self.lacks_evidence = true;
+    }
+
+    pub(super) fn next_steps(&self) -> Vec<String> {
+        let failures = self.chains.iter().filter(|_| self.lacks_evidence).filter_map(|chain| match &chain.fact {
+            Fact::Failure { resource, node, failure, .. } => Some((failure.span?, base_name(resource), node, failure)),
+            _ => None,
+        });
+        let Some(((began, ended), resource, node, failure)) = failures.max_by_key(|(span, ..)| *span) else {
+            return Vec::new();
+        };
+        let time = |seconds| TimeZone::default().format(seconds, "%F %T UTC");
+        let (since, until) = (time(began.saturating_sub(5)), time(ended.saturating_add(5)));
+        let mut steps = vec![format!("read the log of {node}: journalctl --since '{since}' --until '{until}'")];
+        if failure.operation == "start"
+            && !self.explanation.runs()
+            && !self.explanation.failed
+            && self.explanation.active_on.is_empty()
+        {
+            let [start, stop] = ["start", "stop"].map(|action| run_by_hand(self.tool, resource, action));
+            steps.push(format!(
+                "while {resource} is stopped everywhere, and what it depends on runs on {node}, call its agent there by hand: {start}. \
+                 Stop it again before you clean up: {stop}"
+            ));
+        } else {
+            steps.push(format!(
+                "on {node}, let the agent check the service by hand: {}",
+                run_by_hand(self.tool, resource, "monitor")
+            ));
+        }
+        steps
+    }
+}
