@@ -92,7 +92,12 @@ pub(super) async fn run(program: &Program, keeper: &Path, record: &Path, limits:
             end = limits.reached() => Some(end),
         }
     });
-    if let Some(end) = limit.await.filter(|_| notes.end.is_none()) {
+    let limit = limit.await;
+    // A daemon that was frozen sees its timer expire before it hears of the end.
+    if limit.is_some() && notes.end.is_none() {
+        notes.end = Notes::read(record).end;
+    }
+    if let Some(end) = limit.filter(|_| notes.end.is_none()) {
         let leader = notes.agent.map(Process::id).or(child.id().map(u32::cast_signed));
         let ending = async { tokio::join!(end_agent(program, leader, end), timeout(program.grace + LAST_WAIT, child.wait())).0 };
         let result = streams.keep_until(ending).await;
@@ -100,7 +105,7 @@ pub(super) async fn run(program: &Program, keeper: &Path, record: &Path, limits:
     }
     // Its end of the socket is closed, so it has ended.
     let _ = child.wait().await;
-    if notes.keeper.is_none() {
+    if notes.keeper.is_none() && notes.end.is_none() {
         drop(call_record);
         return run_unkept(program, record, limits).await;
     }
