@@ -20,7 +20,7 @@ from pathlib import Path
 from common import MIRROR, Failure, wait
 
 from . import switches
-from .machine import GUEST, Machine
+from .machine import GUEST, SNAPSHOT_OPTIONS, Machine
 from .site import NAMES, Site
 
 PROGRAMS = ("qemu-system-x86_64", "qemu-img", "debootstrap", "cpio", "mkfs.ext4", "unshare")
@@ -140,7 +140,7 @@ class Images:
         machine = Machine(site, NAMES[0])
         try:
             self._open(site, [machine.name], {"image": base / "debian", "snapshot": base / "unbooted"})
-            machine.start("root", "own")
+            machine.start("root", "own", SNAPSHOT_OPTIONS)
             wait(lambda: machine.holds("systemctl is-system-running --wait"), "Debian doesn't boot", 900)
             machine.run("udevadm settle; sync")
             machine.monitor("stop")

@@ -27,8 +27,10 @@ REPORTS = ("writes", "attributes")
 # With random addresses, qemu would translate each program anew whenever it runs.
 KERNEL_OPTIONS = (
     "console=hvc0 loglevel=7 net.ifnames=0 systemd.show_status=0 norandmaps nokaslr mitigations=off init_on_alloc=0 "
-    "audit=0 lsm=capability cryptomgr.notests no_timer_check tsc=reliable 8250.nr_uarts=0 i8042.nokbd i8042.noaux"
+    "cryptomgr.notests no_timer_check tsc=reliable 8250.nr_uarts=0 i8042.nokbd i8042.noaux"
 )
+# The snapshot has no security module, which saves time. A machine that boots from nothing has Debian's AppArmor.
+SNAPSHOT_OPTIONS = "audit=0 lsm=capability"
 NO_ANSWER = 255
 
 Answer = dict[str, Any]
@@ -143,7 +145,7 @@ class Machine:
                 return bool(self.monitor("query-status")["status"] != "inmigrate")
             return False
 
-        self.start("root", "own", "", "-incoming", "exec:cat memory")
+        self.start("root", "own", SNAPSHOT_OPTIONS, "-incoming", "exec:cat memory")
         wait(is_loaded, f"{self.name} doesn't load the snapshot", 120)
         self.monitor("cont")
         self._ask("guest-ping", {})

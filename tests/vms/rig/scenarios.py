@@ -7,7 +7,7 @@ from itertools import pairwise
 
 from common import Failure
 
-from . import setups
+from . import causes, setups  # noqa: F401, because `causes` only adds its steps
 from .cluster import MANAGERS, PACEMAKER, PENGINED, Cluster, on_each
 from .machine import Machine
 from .steps import DRBD_HAS_BANNED, STEPS
@@ -89,6 +89,14 @@ SCENARIOS = {
     "scsi": Scenario(setups.scsi, "split-with-reservations", other_machines=1),
     "blackout": Scenario(setups.without_services, "blackout blackout blackout", writers=0),
     "console": Scenario(Cluster.start, "console-login", managers=(PENGINED,), nodes=1, writers=0),
+    "causes": Scenario(
+        setups.alone,
+        "denied-directory out-of-memory broken-disk",
+        managers=(PENGINED,),
+        nodes=1,
+        writers=0,
+        from_snapshot=False,
+    ),
     "takeover-drbd": Scenario(
         setups.drbd_sbd,
         "adopt cut-replication lost-sbd-disk power-loss hand-back",

@@ -190,3 +190,8 @@ def scsi(cluster: Cluster) -> None:
 def without_services(cluster: Cluster) -> None:
     cluster.start()
     cluster.configure(POWER_SWITCHES)
+
+
+def alone(cluster: Cluster) -> None:
+    cluster.start()
+    cluster.configure(f"property fencing-enabled=false\n{TIMEOUTS}")
