@@ -148,3 +148,36 @@ Jun 01 10:00:13.300 elm pacemaker-controld  [812] (log_executor_event) notice: R
         assert!(!text.contains(stale), "{text}");
     }
 }
+
+#[test]
+fn the_former_name_of_a_node_is_not_to_be_fenced() {
+    let cib = cib_of("client-network-lost").replace("<nodes>", "<nodes><node id=\"9\" uname=\"oak.example.com\"/>");
+    let text = explain("oak.example.com", &cib, &["an earlier name of oak", "pcs cluster node clear oak.example.com"]);
+    assert!(!text.contains("correct a fence device") && !text.contains("stonith confirm"), "{text}");
+}
+
+#[test]
+fn a_failed_device_makes_a_fencing_doubtful() {
+    let lost = cib_of("sbd-one-disk-lost").replace(
+        "\"oak\" in_ccm=\"true\" crmd=\"online\" join=\"member\"",
+        "\"oak\" in_ccm=\"false\" crmd=\"offline\" join=\"down\"",
+    );
+    explain("oak", &lost, &["The fencing of oak will probably fail, because the start or the monitor of sbd has failed"]);
+}
+
+#[test]
+fn the_corosync_conf_of_a_report_is_examined_if_there_is_no_coordinator() {
+    let report = tempfile::tempdir().unwrap();
+    let node = |name, address| format!("node {{\nname: {name}\nring0_addr: {address}\n}}\n");
+    fs::write(report.path().join("cib.xml.live"), cib_of("no-quorum-provider")).unwrap();
+    fs::write(
+        report.path().join("corosync.conf"),
+        format!("nodelist {{\n{}{}}}\n", node("oak", "127.0.1.1"), node("elm", "192.0.2.2")),
+    )
+    .unwrap();
+    assert_says(
+        &["explain", "vip", report.path().to_str().unwrap()],
+        0,
+        &["oak has a loopback address", "names no quorum provider"],
+    );
+}

@@ -122,6 +122,13 @@ pub(super) async fn run_unkept(program: &Program, record: &Path, limits: &CallLi
     program.run(limits).await
 }
 
+/// How long the call of an earlier daemon has run so far, or until its end.
+pub(super) fn time_spent(record: &Path) -> Duration {
+    let notes = Notes::read(record);
+    let since_end = notes.end.and_then(|_| fs::metadata(record).and_then(|file| file.modified()).ok()?.elapsed().ok());
+    notes.keeper.map_or(Duration::ZERO, Process::age).saturating_sub(since_end.unwrap_or_default())
+}
+
 /// Records that an operation begins without a keeper.
 pub(super) fn note_unkept(record: &Path) {
     // A call must not fail for want of a record.

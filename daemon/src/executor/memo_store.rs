@@ -121,6 +121,11 @@ impl MemoStore {
         (caller == Caller::Earlier || fs::File::create(&record).is_ok()).then_some((record, caller))
     }
 
+    /// How long a call has run under earlier daemons.
+    pub(super) fn time_spent(&self, call: CallId) -> Duration {
+        if self.caller(call) == Some(Caller::Earlier) { super::kept_call::time_spent(&self.record(call)) } else { Duration::ZERO }
+    }
+
     pub(super) fn caller(&self, call: CallId) -> Option<Caller> {
         self.calls().get(&call).copied()
     }

@@ -190,7 +190,7 @@ impl Context {
             () = call_limits::cancellation(cancelled.clone()) => None,
             permit = self.acquire_permit(call, delay) => Some(permit),
         };
-        let begun = Instant::now();
+        let (begun, earlier) = (Instant::now(), self.memos.as_ref().map_or(Duration::ZERO, |memos| memos.time_spent(call.id)));
         let outcome = match &mut permit {
             Some(permit) => self.run_with_permit(call, permit, cancelled, inbox).await,
             None => CallOutcome::ended(CallEnd::Cancelled),
@@ -210,7 +210,7 @@ impl Context {
             exit_status: outcome.exit_status,
             reason: reason(call, outcome.end, outcome.reason),
             output: outcome.output,
-            exec_ms: milliseconds(begun.elapsed()),
+            exec_ms: milliseconds(earlier + begun.elapsed()),
             queue_ms: milliseconds(begun.saturating_duration_since(queued)),
         }
     }

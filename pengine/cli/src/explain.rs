@@ -17,6 +17,7 @@ use pengine_controller::scenario::Question;
 use pengine_controller::verdict::{evidence_for, evidence_on};
 
 use super::answer::{self, Format, answer_text};
+use super::cluster::corosync_conf;
 use super::input::{InputArgs, Source};
 use super::live::evidence;
 use super::output::print_warning;
@@ -194,7 +195,11 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
                     };
                     let mut diagnosis = diagnose_node(&cib, &settings, name).map_err(unknown)?;
                     diagnosis.tool = tool;
-                    answer_text!(format, diagnosis)
+                    with_flaws_of_corosync(
+                        answer_text!(format, diagnosis),
+                        diagnosis.suspects_corosync() && format == Format::Text,
+                        &source,
+                    )
                 }
                 diagnosis => {
                     let mut diagnosis = diagnosis.map_err(not_found)?;
@@ -204,7 +209,10 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
                     let found = evidence_for(&mut diagnosis, &all);
                     let text = answer_text!(format, diagnosis);
                     let mut text = match format {
-                        Format::Text => evidence::insert_in_text(&text, &evidence::paragraphs(&found)),
+                        Format::Text => {
+                            let text = evidence::insert_in_text(&text, &evidence::paragraphs(&found));
+                            with_flaws_of_corosync(text, diagnosis.suspects_corosync(), &source)
+                        }
                         Format::Json => {
                             evidence::insert_in_json(&text, &found).map_err(|error| CommandError::new(status::SOFTWARE, error))?
                         }
@@ -227,6 +235,18 @@ pub(super) fn run(args: &ExplainArgs, socket: &SocketArg) -> Result<u8, CommandE
     };
     answer::write(text)?;
     Ok(0)
+}
+
+/// Adds what is wrong with the corosync.conf of a report, if that may be the cause.
+fn with_flaws_of_corosync(text: String, is_suspect: bool, source: &Source) -> String {
+    let Some((path, conf)) = source.report().filter(|_| is_suspect).and_then(report_files::corosync_conf) else { return text };
+    let flaws = corosync_conf::Section::parse(&conf).map_or_else(|error| vec![error.to_string()], |conf| conf.flaws());
+    let lines = String::from_iter(flaws.iter().map(|flaw| format!("  * {flaw}\n")));
+    if lines.is_empty() {
+        text
+    } else {
+        evidence::insert_in_text(&text, &format!("\nWhat is wrong with {}:\n{lines}", path.display()))
+    }
 }
 
 /// The evidence that the daemons have collected. Without any on these failures, it is what the logs have.

@@ -21,6 +21,9 @@ pub struct Evidence {
     pub ended: i64,
     /// What was found. There may be nothing.
     pub clues: Vec<Clue>,
+    /// No node has collected it: it was found later in logs, by its time.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub from_logs: bool,
 }
 
 /// A line of evidence.
@@ -81,6 +84,9 @@ impl Evidence {
         match self.clues.is_empty() {
             true => {
                 format!("When the {operation} of {resource} failed, {node} found nothing in the agent's output or in any log")
+            }
+            false if self.from_logs => {
+                format!("The logs of {node} have these lines from the time when the {operation} of {resource} failed")
             }
             false => format!("When the {operation} of {resource} failed, {node} found this"),
         }

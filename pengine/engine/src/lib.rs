@@ -26,7 +26,6 @@ pub use analysis::fence_devices::FenceDevice;
 #[doc(hidden)]
 pub use analysis::fencing;
 #[doc(hidden)]
-#[doc(hidden)]
 pub use analysis::membership::has_no_coordinator;
 pub use analysis::{audit, comparison, explain, interruption, record};
 #[doc(hidden)]
@@ -51,6 +50,7 @@ pub use base::text_part::TextPart;
 pub use cib::{Cib, CibError};
 pub use model::{Diagnostic, NodeMembership, NodeState, Problem, Settings, Severity};
 pub use petgraph;
+#[doc(hidden)]
 pub use read::history::matching::base_name;
 pub use schedule::{Placement, Planned, Planner, Schedule, Snapshot, schedule};
 

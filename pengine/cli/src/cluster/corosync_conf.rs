@@ -201,6 +201,22 @@ impl Section {
         self.node_sections().flat_map(|node| [name_of(node), node.value("nodeid")]).flatten()
     }
 
+    /// The mistakes that keep nodes from meeting, or from having quorum.
+    pub(crate) fn flaws(&self) -> Vec<String> {
+        let (nodes, quorum) = (self.nodes(), self.section("quorum"));
+        let alone = nodes.iter().filter(|node| nodes.len() > 1 && node.is_unreachable());
+        let mut flaws =
+            Vec::from_iter(alone.map(|node| format!("{} has a loopback address, where no other node can reach it", node.name)));
+        if quorum.and_then(|quorum| quorum.value("provider")).is_none() {
+            flaws.push("it names no quorum provider, so the cluster never starts".to_owned());
+        } else if nodes.len() == 2 && self.nodes_for_quorum() == Some(2) {
+            flaws.push(
+                "it has two nodes, and neither two_node nor a quorum device, so one node alone never has quorum".to_owned(),
+            );
+        }
+        flaws
+    }
+
     /// How many nodes have quorum, with the help of a quorum device. `None` if the votes are not the usual ones.
     pub(crate) fn nodes_for_quorum(&self) -> Option<usize> {
         let (quorum, nodes) = (self.section("quorum")?, self.node_sections().count());

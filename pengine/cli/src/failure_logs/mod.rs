@@ -80,7 +80,7 @@ pub(super) fn evidence(diagnosis: &Diagnosis, cib: &Cib, logs: &[(PathBuf, Strin
         let mut evidence = Evidence::default();
         (evidence.node, evidence.resource, evidence.operation) =
             (failure.node.into(), failure.resource.into(), failure.operation.into());
-        (evidence.began, evidence.ended) = failure.span;
+        ((evidence.began, evidence.ended), evidence.from_logs) = (failure.span, true);
         for (path, lines) in failure.lines_in(logs) {
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
             let mut found = clues(&ClueSource::File { path: name }, lines.iter().map(|line| masks.hide(line)).collect());

@@ -3,17 +3,22 @@
 use pengine::explain::Diagnosis;
 use pengine_control::{ClueSource, Evidence};
 
+use super::lines::shape;
+
 /// For how many failures evidence is shown.
 const MOST: usize = 2;
 
 /// The evidence on the failures that a diagnosis names, the newest first. `all` has the oldest first. A service often fails in the
-/// same way on each node, so only the last failure of each operation counts. The advice of the diagnosis is adapted to it.
+/// same way on each node, and such repetitions are left out. The advice of the diagnosis is adapted to it.
 pub fn evidence_for<'e>(diagnosis: &mut Diagnosis, all: &'e [Evidence]) -> Vec<&'e Evidence> {
     let mut chosen: Vec<&Evidence> = Vec::new();
-    for failure @ (resource, _, operation, _) in diagnosis.failures() {
-        if !chosen.iter().any(|known| known.resource == resource && known.operation == operation) {
-            chosen.extend(evidence_on(failure, all));
-        }
+    let shapes =
+        |evidence: &Evidence| Vec::from_iter(evidence.clues.iter().map(|clue| shape(&clue.text.replace(&evidence.node, ""))));
+    for evidence in diagnosis.failures().into_iter().filter_map(|failure| evidence_on(failure, all)) {
+        let is_same = |known: &&Evidence| {
+            (&known.resource, &known.operation) == (&evidence.resource, &evidence.operation) && shapes(known) == shapes(evidence)
+        };
+        chosen.extend((!chosen.iter().any(is_same)).then_some(evidence));
     }
     chosen.truncate(MOST);
     for evidence in chosen.iter().filter(|evidence| evidence.clues.iter().any(|clue| clue.source == ClueSource::Absence)) {

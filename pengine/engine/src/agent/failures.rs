@@ -92,6 +92,11 @@ const KNOWN: &[Known] = &[
         "read the server's error log, and check that its user may write to the data directory and to those of the PID file and the socket",
     ),
     known(
+        (&["galera"], &[], &["write sequence number"]),
+        "The agent can't find out the last committed transaction of the node, and Galera doesn't bootstrap without it",
+        "look at grastate.dat on the node, and run 'mysqld --wsrep-recover' to see why that fails",
+    ),
+    known(
         (&["VirtualDomain", "Xen"], &["migrate_to"], &["live migration"]),
         "libvirt has refused the live migration, or could not reach the other host",
         "try 'virsh migrate --live' by hand to see the error. Check that root reaches the other host without a password, that the \

@@ -72,5 +72,5 @@ const PGSQL_OUTDATED: Reading = Reading {
 const GALERA_WAITING: Reading = Reading {
     meaning: "The agent bootstraps Galera only after each node has reported its last committed transaction. It waits on purpose, because a \
         missing node may have the newest data",
-    remedy: "start the instances on the nodes that have no last-committed attribute",
+    remedy: "bring back the nodes that have no last-committed attribute. If the start has failed on one, repair it there and clean up the failure",
 };

@@ -23,3 +23,11 @@ pub(crate) fn never_joined(cib: &Cib, cluster: &Cluster) -> Vec<NodeId> {
         cluster.node_order.iter().filter(|&&node| !cluster[node].is_remote_kind()).partition(|node| has_joined(node));
     if joined.is_empty() { Vec::new() } else { absent }
 }
+
+/// Another cluster node whose name is the same but for the domain. Both usually are one machine that has changed its name.
+pub(crate) fn twin_of(cluster: &Cluster, node: NodeId) -> Option<NodeId> {
+    let is_long_form = |long: &str, short: &str| long.split_once('.').is_some_and(|(host, _)| host.eq_ignore_ascii_case(short));
+    let name = &cluster[node].name;
+    let mut members = cluster.node_order.iter().copied().filter(|&other| !cluster[other].is_remote_kind());
+    members.find(|&other| is_long_form(name, &cluster[other].name) || is_long_form(&cluster[other].name, name))
+}

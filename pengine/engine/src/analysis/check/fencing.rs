@@ -3,6 +3,7 @@
 use super::{Code, collector::FindingCollector};
 use crate::agent::Reading;
 use crate::analysis::fencing::{FenceSetup, MISSING_WATCHDOG, lacks_watchdog, unusable_device_text};
+use crate::analysis::membership::twin_of;
 use crate::cib::Cib;
 use crate::model::Cluster;
 
@@ -37,6 +38,13 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
             let message = format!(
                 "no device can fence {nodes}; {obstacles}list each node in the pcmk_host_list or pcmk_host_map of a device that is enabled and may run on another node. In a fencing level, every device must list it"
             );
+            let twin = first.and_then(|name| twin_of(cluster, cluster.node_named(name)?));
+            let message = twin.zip(first).map_or(message, |(twin, name)| {
+                format!(
+                    "no device can fence {nodes}; if {name} and {} are the same machine, remove the node that is no longer used",
+                    cluster[twin].name
+                )
+            });
             let node = collector.named("node").find(|node| node.attribute("uname") == first);
             collector.note(Code::NoFencing, node.unwrap_or(resources), "", message);
         }

@@ -38,9 +38,9 @@ pub enum Danger {
     Fencing,
 }
 
-/// The danger of a measure that leads to this course.
+/// The gravest danger of a measure that leads to this course.
 pub(super) fn danger(ties: &Ties<'_>, measure: &Measure, course: &Course) -> Option<Danger> {
-    measure.steps().iter().find_map(|step| of_step(ties, step)).or_else(|| of_course(ties, course))
+    measure.steps().iter().filter_map(|step| of_step(ties, step)).min().or_else(|| of_course(ties, course))
 }
 
 fn of_step(ties: &Ties<'_>, step: &Measure) -> Option<Danger> {

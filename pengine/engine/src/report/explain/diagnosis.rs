@@ -16,7 +16,7 @@ use super::cause::cause_text;
 use super::chain::{chain_passages, wait_passage};
 use super::difference::action_text;
 use super::facts::{failure_clause, obstacle_text, promotion_text};
-use super::observations::without_coordinator;
+use super::observations::{advisable, without_coordinator};
 use super::remedy::{general_advice, remedy_item};
 use super::resource::{Detail, part_text};
 use super::text_of;
@@ -213,7 +213,7 @@ impl Diagnosis {
                 |answer: &Answer| matches!(&answer.cause, MainCause::NotManaged { resource: own, .. } if own == resource);
             self.answer.as_ref().is_some_and(has_it) && !self.remedies.is_empty()
         };
-        let mut waits = self.waits.clone();
+        let mut waits = advisable(&self.waits, &self.observations);
         waits.retain(|wait| !matches!(wait, Wait::InTheWay { by, .. } if is_remedied(by)));
         let has_remedies = !self.remedies.is_empty();
         let unblocking = self.chains.iter().filter(|_| !has_remedies).filter_map(|chain| unblocking(chain, self.tool));

@@ -8,7 +8,7 @@ use super::assumptions::{
     awaited_daemons_passage, failed_fencing_passages, quorum_passage, unawaited_fencing_passage, unconnected_passage,
 };
 use super::chain::{chain_passages, wait_passage};
-use super::observations::without_coordinator;
+use super::observations::{advisable, without_coordinator};
 use super::resource::marked_part_text;
 use super::text_of;
 use super::words::condition_text;
@@ -52,7 +52,7 @@ impl NodeDiagnosis {
         let below = self.observations.iter().flat_map(|observation| observation.advice(self.tool));
         passages.extend(Passage::list(
             "What helps",
-            advice(&self.chains, &self.waits, &self.troubles, self.tool).into_iter().chain(below),
+            advice(&self.chains, &advisable(&self.waits, &self.observations), &self.troubles, self.tool).into_iter().chain(below),
         ));
         let is_lost = self.condition == NodeCondition::Unclean && !self.is_member;
         passages.extend(Passage::list(

@@ -3,7 +3,7 @@
 use super::commands::{confirm_off, remove_node, run_by_hand};
 use super::words::names_text;
 use crate::agent::Reading;
-use crate::analysis::explain::{Diagnosis, Fact, Observation, Tool};
+use crate::analysis::explain::{Diagnosis, Fact, NodeDiagnosis, Observation, Tool, Wait};
 use crate::analysis::fencing::MISSING_WATCHDOG;
 use crate::cib::TimeZone;
 use crate::read::history::matching::base_name;
@@ -27,8 +27,8 @@ impl Observation {
             Self::NoWatchdog => (format!("{}.", MISSING_WATCHDOG.meaning), Vec::new(), None),
             Self::WaitsForAll { absent } => {
                 let text = format!(
-                    "The cluster has not seen {} since it started. With wait_for_all, which two_node switches on, corosync grants no quorum \
-                     until it has seen all nodes once.",
+                    "The cluster has not seen {} since it started. Corosync probably waits until it has seen all nodes once (wait_for_all, which \
+                     two_node switches on). Without two_node or a quorum device, one of two nodes never has quorum.",
                     names_text(absent)
                 );
                 (text, Vec::new(), None)
@@ -48,7 +48,20 @@ impl Observation {
             Self::Interrupted { node, resource, operation, reading } => {
                 (format!("{node} was lost during the {operation} of {resource}."), Vec::new(), meaning(reading))
             }
-            Self::NeverJoined { node } => {
+            Self::NeverJoined { node, twin: Some(twin) } => {
+                let text = format!(
+                    "{node} has never been a member, and is probably a leftover: an earlier name of {twin}, which is online. Don't fence it."
+                );
+                (text, Vec::new(), None)
+            }
+            Self::FailedDevices { node, devices } => {
+                let text = format!(
+                    "The fencing of {node} will probably fail, because the start or the monitor of {} has failed.",
+                    names_text(devices)
+                );
+                (text, Vec::new(), None)
+            }
+            Self::NeverJoined { node, twin: None } => {
                 let text = format!(
                     "{node} has not been a member since the cluster started. If corosync.conf doesn't list it, it has no vote, and is only \
                      a leftover in the CIB."
@@ -98,7 +111,7 @@ impl Observation {
                 vec![
                     format!("start the cluster on {absent}; 'corosync-quorumtool -s' shows the flag WaitForAll and the votes"),
                     format!(
-                        "only after you have verified that the power of {absent} is off: corosync-cmapctl -s quorum.cancel_wait_for_all \
+                        "with that flag, and only after you have verified that the power of {absent} is off: corosync-cmapctl -s quorum.cancel_wait_for_all \
                          u8 1; {confirmations}"
                     ),
                 ]
@@ -114,7 +127,12 @@ impl Observation {
             Self::Interrupted { node, resource, operation, .. } => {
                 vec![format!("if {node} is lost during the {operation} of {resource} again, find out what that agent does to the node")]
             }
-            Self::NeverJoined { node } => vec![format!("start the cluster on {node}, or if it is a leftover: {}", remove_node(tool, node))],
+            Self::NeverJoined { node, twin: Some(_) } => vec![format!("if corosync.conf doesn't list {node}: {}", remove_node(tool, node))],
+            Self::FailedDevices { node, devices } => vec![
+                format!("repair {}; 'pengine explain' shows the failures of a device", names_text(devices)),
+                format!("only after you have verified that {node} is powered off: {}", confirm_off(tool, node)),
+            ],
+            Self::NeverJoined { node, twin: None } => vec![format!("start the cluster on {node}, or if it is a leftover: {}", remove_node(tool, node))],
             Self::AgentState { reading, .. } => reading.iter().map(|reading| reading.remedy.to_owned()).collect(),
             Self::KnownFailure { reading, .. } => vec![reading.remedy.to_owned()],
             Self::MigrationAtShutdown { node, .. } => vec![
@@ -126,6 +144,14 @@ impl Observation {
             Self::Fencers { .. } => Vec::new(),
         }
     }
+}
+
+/// The waits that advice may be given for. Fencing the former name of an online node would hit that node.
+pub(super) fn advisable(waits: &[Wait], observations: &[Observation]) -> Vec<Wait> {
+    let is_twin = |name: &String| {
+        observations.iter().any(|one| matches!(one, Observation::NeverJoined { node, twin: Some(_) } if node == name))
+    };
+    waits.iter().filter(|wait| !matches!(wait, Wait::Fencing { node, .. } if is_twin(node))).cloned().collect()
 }
 
 fn uncapitalized(sentence: &str) -> String {
@@ -165,6 +191,7 @@ impl serde::Serialize for Observation {
             Self::LostToken { .. } => "lost_token",
             Self::Interrupted { .. } => "interrupted",
             Self::NeverJoined { .. } => "never_joined",
+            Self::FailedDevices { .. } => "failed_devices",
             Self::AgentState { .. } => "agent_state",
             Self::KnownFailure { .. } => "known_failure",
             Self::MigrationAtShutdown { .. } => "migration_at_shutdown",
@@ -188,7 +215,30 @@ pub(super) fn without_coordinator(
     })
 }
 
+/// Whether corosync's configuration may be the cause.
+fn suspects_corosync(observations: &[Observation]) -> bool {
+    observations
+        .iter()
+        .any(|one| matches!(one, Observation::NoCoordinator | Observation::WaitsForAll { .. } | Observation::NoQuorumAlone))
+}
+
+impl NodeDiagnosis {
+    /// Whether corosync's configuration may be the cause.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn suspects_corosync(&self) -> bool {
+        suspects_corosync(&self.observations)
+    }
+}
+
 impl Diagnosis {
+    /// Whether corosync's configuration may be the cause.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn suspects_corosync(&self) -> bool {
+        suspects_corosync(&self.observations)
+    }
+
     /// Lets the text say where to look for the cause of the last failure, because the caller has no evidence on it.
     #[doc(hidden)]
     pub fn note_lack_of_evidence(&mut self) {

@@ -157,6 +157,12 @@ pub fn causes(before: Option<&Moment>, now: &Moment, configuration: Vec<CommandC
 
 /// Whether a node has left and come back between two inputs. It has then lost all its records.
 fn has_rejoined(before: &Moment, now: &Moment, node: &str) -> bool {
+    // The restart of a crashed daemon has its own reason.
+    let has_crashed = [before, now].iter().any(|moment| moment.marks.crashed_daemons.iter().any(|crashed| crashed == node));
+    let is_online = [before, now].iter().all(|moment| moment.node(node).is_some_and(|node| node.online));
+    if now.marks.joined.contains(node) && is_online && !has_crashed {
+        return true;
+    }
     let since = before.state.member_since.get(node).zip(now.state.member_since.get(node));
     (since.is_some_and(|(old, new)| *old > 0 && new > old) || was_fenced_and_is_back(before, now, node))
         && !now.records.places().any(|(_, other)| other == node)

@@ -46,6 +46,10 @@ fn is_selected(selection: Selection<'_>, resource: Option<&str>, node: &str) -> 
         && selection.node.is_none_or(|name| name == node)
 }
 
+fn is_start(change: &PlannedChange) -> bool {
+    matches!(&change.action, PlannedAction::Resource(at) if at.action == Verb::Start)
+}
+
 fn resource_of(operation: &str) -> Option<&str> {
     PrintedKey::parse(operation).map(|key| key.resource)
 }
@@ -98,6 +102,9 @@ impl Inquiry<'_> {
         let is_aside = |reason: &Reason| matches!(reason, Reason::Change { bearing: Bearing::Aside, .. });
         if reasons.iter().all(is_aside) {
             reasons.push(self.without_event());
+        } else if self.planned.iter().any(is_start) {
+            // The probes may have found a service that has died meanwhile.
+            reasons.extend(self.probes_after_crash());
         }
         reasons.sort_by_key(is_aside);
         let found = called_off.iter().filter(|followed| followed.outcome == Some(Outcome::FoundRunning));
@@ -137,10 +144,17 @@ impl Inquiry<'_> {
         (!chains.is_empty()).then_some(Reason::Facts(chains))
     }
 
+    /// The reason if the input before waited for crashed daemons, and these are back.
+    fn probes_after_crash(&self) -> Option<Reason> {
+        let nodes = &self.before?.0.marks.crashed_daemons;
+        let has_recovered =
+            |node: &String| !self.now.marks.crashed_daemons.contains(node) && self.now.node(node).is_some_and(|node| node.online);
+        (!nodes.is_empty() && nodes.iter().all(has_recovered)).then(|| Reason::Probed { nodes: nodes.clone() })
+    }
+
     /// What can be said if no change is known that leads to the plan.
     fn without_event(&self) -> Reason {
         // These facts only repeat what the plan says.
-        let is_start = |change: &PlannedChange| matches!(&change.action, PlannedAction::Resource(at) if at.action == Verb::Start);
         let says_more = |chain: &&Chain| match &chain.fact {
             Fact::PromotionScore { score: None, .. } => !self.planned.iter().all(is_start),
             Fact::NotRunning { .. } | Fact::NoRecord { .. } | Fact::NoPrimary { .. } => false,
@@ -148,15 +162,11 @@ impl Inquiry<'_> {
             _ => true,
         };
         let chains: Vec<Chain> = self.facts.leading.iter().filter(says_more).cloned().collect();
-        let has_recovered =
-            |node: &String| !self.now.marks.crashed_daemons.contains(node) && self.now.node(node).is_some_and(|node| node.online);
+        if let Some(probed) = self.probes_after_crash().filter(|_| chains.is_empty()) {
+            return probed;
+        }
         match self.before {
             _ if !chains.is_empty() => Reason::Facts(chains),
-            Some((before, _))
-                if !before.marks.crashed_daemons.is_empty() && before.marks.crashed_daemons.iter().all(has_recovered) =>
-            {
-                Reason::Probed { nodes: before.marks.crashed_daemons.clone() }
-            }
             Some((before, _)) if self.now.continues(before) => Cause::Continuation.into(),
             Some(_) => Cause::Unknown.into(),
             None => Cause::Beginning.into(),

@@ -29,6 +29,8 @@ pub(super) struct Marks {
     pub transition: Option<String>,
     /// It is no saved input, but the state of the running cluster.
     pub is_present: bool,
+    /// The nodes that have joined since the input before, according to the action log.
+    pub joined: BTreeSet<String>,
 }
 
 impl Marks {
@@ -46,6 +48,7 @@ impl Marks {
             is_logged: transition.is_some(),
             transition: transition.filter(|id| !id.is_empty()).map(str::to_owned),
             is_present: false,
+            joined: BTreeSet::new(),
         }
     }
 

@@ -7,7 +7,7 @@ use super::cause::causes;
 use super::decision::{Decision, FollowedChange, Selection};
 use super::facts::Facts;
 use super::inquiry::{Inquiry, is_event};
-use super::log::{ActionLog, LogEntry, LogEvent, TimeSpent};
+use super::log::{ActionLog, LogEntry, LogEvent, Passage, TimeSpent};
 use super::moment::{Moment, PlannedChange};
 use super::outcome::{Course, Outcome};
 use super::trial::Document;
@@ -63,7 +63,17 @@ impl Timeline {
     /// Takes the outcomes of plans from a log, as far as it goes.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_log(self, log: ActionLog) -> Self {
+    pub fn with_log(mut self, log: ActionLog) -> Self {
+        let times: Vec<i64> = self.places.iter().map(|place| place.moment.time).collect();
+        for Place { moment, before, .. } in &mut self.places {
+            let Some(&since) = before.and_then(|before| times.get(before)) else { continue };
+            let is_join = |entry: &LogEntry| {
+                matches!(entry.event, LogEvent::Membership { change: Passage::Joined, .. })
+                    && since < entry.time
+                    && entry.time <= moment.time
+            };
+            moment.marks.joined = moment.node_names().filter(|node| log.of_node(node).any(is_join)).map(str::to_owned).collect();
+        }
         Self { log, ..self }
     }
 

@@ -6,7 +6,7 @@ use super::super::context::ExplainContext;
 use super::{Chain, Fact, FailureNote, NodeEvent};
 use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_state_attribute, state_reading};
 use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
-use crate::analysis::membership::{has_no_coordinator, never_joined};
+use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::record::Entry;
 use crate::cib::ElementRef;
 use crate::model::{Cluster, NodeId, ResourceId, Role};
@@ -27,8 +27,10 @@ pub(crate) enum Observation {
     LostToken { node: String },
     /// A node was lost in the middle of an operation.
     Interrupted { node: String, resource: String, operation: String, reading: Option<&'static Reading> },
-    /// A configured node has never been a member.
-    NeverJoined { node: String },
+    /// A configured node has never been a member. `twin` is an online node with the same host name.
+    NeverJoined { node: String, twin: Option<String> },
+    /// Each device that could fence a node has failed.
+    FailedDevices { node: String, devices: Vec<String> },
     /// The attributes in which an agent keeps its state, by node. With a reading, it holds back an instance on purpose.
     AgentState { nodes: Vec<(String, Vec<(String, String)>)>, reading: Option<&'static Reading> },
     /// What the failure of a resource usually means.
@@ -54,8 +56,12 @@ impl ExplainContext<'_, '_> {
                     (self.of_failure(resource, node, failure), Some(resource))
                 }
                 Fact::Node { node, event: NodeEvent::Lost | NodeEvent::ManagerGone } => {
-                    found.extend(cluster.node_named(node).into_iter().flat_map(|node| self.interrupted(node)));
-                    (None, None)
+                    let node = cluster.node_named(node);
+                    found.extend(node.into_iter().flat_map(|node| self.interrupted(node)));
+                    (node.and_then(|node| self.failed_devices(node)), None)
+                }
+                Fact::Node { node, event: NodeEvent::NeverSeen } => {
+                    (cluster.node_named(node).and_then(|node| self.absence(node)), None)
                 }
                 Fact::NoPrimary { resource, .. } | Fact::PromotionScore { resource, .. } => (None, Some(resource)),
                 _ => (None, None),
@@ -90,12 +96,33 @@ impl ExplainContext<'_, '_> {
         if chains.iter().any(is_lost) && !node.is_remote_kind() && !is_explained {
             found.push(Observation::LostToken { node: node.name.clone() });
         }
-        if self.run.cluster.has_quorum && never_joined(self.run.cib, &self.run.cluster).contains(&id) {
-            found.push(Observation::NeverJoined { node: node.name.clone() });
-        }
+        found.extend(self.absence(id).into_iter().chain(self.failed_devices(id)));
         // The waits tell of a node that has to be fenced now.
         found.extend(self.fencers(&[id], None).filter(|_| node.online && !node.unclean));
         found
+    }
+
+    fn absence(&self, id: NodeId) -> Option<Observation> {
+        let cluster = &self.run.cluster;
+        let twin = twin_of(cluster, id).filter(|&twin| cluster[twin].online).map(|twin| self.node_name(twin));
+        let is_absent = (cluster.has_quorum || twin.is_some()) && never_joined(self.run.cib, cluster).contains(&id);
+        is_absent.then(|| Observation::NeverJoined { node: self.node_name(id), twin })
+    }
+
+    fn failed_devices(&self, id: NodeId) -> Option<Observation> {
+        let (cluster, node) = (&self.run.cluster, &self.run[id]);
+        let setup =
+            (node.unclean && cluster.options.fencing_enabled).then(|| FenceSetup::read(self.run.cib, self.run.settings))?;
+        let has_failed = |device: &&String| {
+            let Ok(device) = self.resource(device) else { return false };
+            let mut others = cluster.node_order.iter().filter(|&&other| other != id && cluster[other].online);
+            let works = cluster[device].active_on.iter().any(|&at| cluster[at].online) && !cluster[device].failed;
+            !works && others.any(|&other| self.last_failure(device, other).is_some())
+        };
+        let ways = setup.ways(&node.name);
+        let devices: Option<BTreeSet<String>> = ways.iter().map(|way| way.iter().find(has_failed).cloned()).collect();
+        let devices = devices.filter(|devices| !devices.is_empty() && !setup.falls_back_on_watchdog(&node.name))?;
+        Some(Observation::FailedDevices { node: node.name.clone(), devices: Vec::from_iter(devices) })
     }
 
     fn of_cluster(&self) -> Vec<Observation> {
