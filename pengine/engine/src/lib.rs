@@ -37,9 +37,13 @@ pub use analysis::{
     left_alone::{LeftAlone, Objection},
     masking::Masks,
     resource_settings::ResourceSettings,
+    utilization::Utilization,
     wanted,
 };
 pub use base::limits::Limits;
+#[cfg(feature = "count-passes")]
+#[doc(hidden)]
+pub use base::passes::Passes;
 #[doc(hidden)]
 pub use base::shell::{pengine_command, shell_word};
 #[cfg(feature = "check")]

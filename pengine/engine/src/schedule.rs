@@ -6,6 +6,7 @@
 mod configuration;
 mod partial;
 mod planner;
+mod trials;
 
 use crate::cib::{Cib, NextChange, Options, RuleInput, is_instance, is_true};
 use crate::model::{Cluster, Diagnostic, NodeId, Precautions, ResourceId, SchedulerState, Settings};
@@ -16,8 +17,11 @@ use crate::plan::{actions_without_node, collective, configuration_changes, node_
 use crate::read::{constraints, resources, status};
 use crate::transition::{self, DotOptions, Transition};
 pub(crate) use configuration::Configuration;
+#[cfg(feature = "check")]
+pub(crate) use partial::pieces_apart_from;
 pub(crate) use partial::{Baseline, Excerpt, Missing, Surroundings, TRIES};
 pub use planner::Planner;
+pub(crate) use trials::Trials;
 
 /// The cluster as it was read, before anything is scheduled. Reports show this state.
 #[derive(Debug)]
@@ -248,11 +252,11 @@ impl Schedule<'_> {
         self.run.cluster.resources.iter().any(|(_, resource)| resource.removed)
     }
 
-    /// Whether any resource is unmanaged, in maintenance, or blocked by a failure.
+    /// Whether any resource is unmanaged, in maintenance, or blocked by a failure, so that a stop may have to wait for it.
     #[doc(hidden)]
     #[must_use]
     pub fn has_unmanaged_resources(&self) -> bool {
-        let own = || self.run.cluster.resources.iter().any(|(_, resource)| !resource.managed);
+        let own = || self.run.cluster.resources.iter().any(|(_, resource)| resource.may_hold_up_stops());
         self.baseline.map_or_else(own, Baseline::has_unmanaged)
     }
 

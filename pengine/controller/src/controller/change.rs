@@ -10,7 +10,7 @@ use pengine_control::{self as control, CibChange, Lifetime, NodeChange, Resource
 
 use super::event::check_attribute;
 use super::{Controller, Error, State, Status, Time};
-use crate::core::{Ask, Document};
+use crate::core::{Ask, Document, configuration_text};
 
 /// A change of the configuration or of the cluster's state, for [`Controller::preview`] and [`Controller::apply`].
 ///
@@ -240,7 +240,6 @@ impl State {
     }
 
     fn replacement(&self, cib: &Cib) -> Result<control::Change, Error> {
-        let document = Document::new(cib).map_err(Error::refused)?;
         let nodes = cib.section("nodes").into_iter().flat_map(|nodes| nodes.children());
         let kept: BTreeSet<&str> = nodes.filter_map(|node| node.attr("uname")).collect();
         if self.core.configured_members().any(|node| !kept.contains(node.name.as_str())) {
@@ -253,6 +252,6 @@ impl State {
                 )));
             }
         }
-        Ok(control::Change::Cib(CibChange::Replace { xml: document.configuration(), base: None }))
+        Ok(control::Change::Cib(CibChange::Replace { xml: configuration_text(cib), base: None }))
     }
 }

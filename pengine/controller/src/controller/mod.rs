@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use pengine::Cib;
 use pengine::config::Config;
-use pengine::explain::{Diagnosis, diagnose};
+use pengine::explain::{Diagnosis, diagnose_with};
 use pengine::transition::Work;
 use serde::{Deserialize, Serialize};
 
@@ -169,7 +169,8 @@ impl Controller {
     /// There is no such resource.
     pub fn explain(&self, resource: &str) -> Result<Diagnosis, Error> {
         self.state.check_resource(resource)?;
-        diagnose(self.cib(), &self.state.core.engine_settings(), resource, None).map_err(Error::refused)
+        let core = &self.state.core;
+        diagnose_with(core.planner(), self.cib(), &core.engine_settings(), resource, None).map_err(Error::refused)
     }
 
     /// The present configuration and state. [`Config::from_cib`] makes a configuration of it, and the program `pengine` reads its text.

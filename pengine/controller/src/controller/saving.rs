@@ -2,13 +2,18 @@
 //!
 //! The bytes are a mark, a checksum, and two values in CBOR. The first one is the same in all releases: a stamp that ends with the number
 //! of the format, and the configuration as text. The second one is the state, in that format.
+//! Since format 8, it is compressed with deflate.
 
 mod fields;
 mod format_2;
 
 use std::borrow::Cow;
+use std::io::{BufWriter, Read};
 
 use ciborium::Value;
+use flate2::Compression;
+use flate2::bufread::DeflateDecoder;
+use flate2::write::DeflateEncoder;
 use pengine::Cib;
 use pengine::config::Config;
 
@@ -17,7 +22,7 @@ use super::{Controller, Error, State, Time};
 const MARK: &[u8] = b"pengine controller\n";
 const CHECKSUM_BYTES: usize = 16;
 /// It grows with each release that changes a saved type, so that earlier releases refuse what they would only read in part.
-const FORMAT: u32 = 7;
+const FORMAT: u32 = 8;
 
 impl Controller {
     /// All that the controller knows, with its open jobs and timers. This includes the parameters of resources, so it may have passwords.
@@ -26,7 +31,9 @@ impl Controller {
         let mut body = Vec::new();
         // Writing into memory can't fail.
         let _ = ciborium::into_writer(&(format!("format/{FORMAT}"), self.state.core.document().configuration()), &mut body);
-        let _ = ciborium::into_writer(&self.state, &mut body);
+        let mut encoder = BufWriter::new(DeflateEncoder::new(&mut body, Compression::fast()));
+        let _ = ciborium::into_writer(&self.state, &mut encoder);
+        let _ = encoder.into_inner().map(DeflateEncoder::finish);
         [MARK, &md5::compute(&body).0, &body].concat()
     }
 
@@ -73,7 +80,12 @@ fn present_state(saved: &[u8]) -> Result<Cow<'_, [u8]>, Error> {
         // Version 0.1.0. No release has the formats between 2 and 6.
         Some(2) => migrated(state, format_2::to_format_6).map(Cow::Owned).ok_or(Error::Damaged),
         // Since version 0.1.1, the types have only got new variants, and fields with defaults.
-        Some(6..=FORMAT) => Ok(Cow::Borrowed(state)),
+        Some(6 | 7) => Ok(Cow::Borrowed(state)),
+        Some(FORMAT) => {
+            let mut bytes = Vec::new();
+            DeflateDecoder::new(state).read_to_end(&mut bytes).map_err(|_| Error::Damaged)?;
+            Ok(Cow::Owned(bytes))
+        }
         _ => Err(Error::OtherVersion),
     }
 }

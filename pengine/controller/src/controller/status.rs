@@ -114,7 +114,8 @@ impl Controller {
 
 impl Status {
     pub(super) fn of(core: &Core) -> Self {
-        let status = core.overview().status_without_text(&core.overview().recorded_status());
+        let reading = core.overview().reading();
+        let status = core.overview().status_without_text(&reading.status);
         let node = |node: pengine_control::NodeStatus| {
             let state = match (core.is_online(&node.name), node.unclean) {
                 (true, _) => NodeState::Online,
@@ -140,7 +141,7 @@ impl Status {
             text: issue.what.to_string(),
             cause: some(issue.cause()),
         };
-        let verdict = core.overview().verdict();
+        let verdict = core.overview().verdict_with(&reading);
         Self {
             notes: verdict.notes().map(problem).collect(),
             quorum: status.have_quorum,

@@ -94,7 +94,8 @@ impl Document {
         Ok(Self::of(Cib::parse(configuration_text(cib))?))
     }
 
-    pub(super) fn of(cib: Cib) -> Self {
+    pub(super) fn of(mut cib: Cib) -> Self {
+        cib.catalog_histories();
         let updates_left = MIN_UPDATES + cib.root().descendants().count();
         let (inputs, options) = (InputWriter::default(), OptionValues::read(&cib, 0));
         Self {
@@ -173,7 +174,17 @@ impl Document {
     /// Whether a primitive has a history, even if it isn't configured.
     #[must_use]
     pub fn has_history(&self, primitive: &str) -> bool {
-        self.histories().any(|(_, history)| history.id().is_some_and(|name| is_instance(name, primitive)))
+        self.histories_of(&[base_name(primitive)].into())
+            .any(|(_, history)| history.id().is_some_and(|name| is_instance(name, primitive)))
+    }
+
+    /// The histories of some primitives and of their instances, with the names of their nodes.
+    pub(super) fn histories_of<'d>(
+        &'d self,
+        primitives: &BTreeSet<&str>,
+    ) -> impl Iterator<Item = (&'d str, ElementRef<'d>)> + use<'d> {
+        let node = |history: ElementRef<'d>| history.parent()?.parent()?.parent()?.attr("uname");
+        self.cib.histories_of(primitives).into_iter().map(move |history| (node(history).unwrap_or_default(), history))
     }
 
     /// The histories of resources, with the names of their nodes.
@@ -284,6 +295,7 @@ impl Document {
         if self.updates_left == 0 {
             self.replace(self.cib.without(|_| false));
         }
+        self.cib.catalog_histories();
     }
 
     /// The transient attributes of a node, except those that count failures: they belong to the history.
@@ -377,16 +389,19 @@ impl Document {
 
     /// The present state with the configuration of another document.
     pub(super) fn with_configuration(&self, other: &Cib) -> Cib {
-        self.part_with_configuration(other, |_| false)
+        self.combine(self.cib.clone(), other.without(is_status))
     }
 
-    /// The same without some elements of both.
-    pub(super) fn part_with_configuration(&self, other: &Cib, is_left_out: impl Fn(ElementRef<'_>) -> bool) -> Cib {
-        let mut other = other.without(|element| is_status(element) || is_left_out(element));
-        self.lend_state_attributes(&mut other);
-        let mut cib = self.cib.without(is_left_out);
-        cib.take_configuration_of(&other);
-        cib
+    /// The same with only some resources, and without constraints.
+    pub(super) fn part_with_configuration(&self, other: &Cib, resources: &BTreeSet<&str>) -> Cib {
+        let part = self.cib.with_only(resources);
+        if std::ptr::eq(other, &self.cib) { part } else { self.combine(part, other.with_only(resources)) }
+    }
+
+    fn combine(&self, mut state: Cib, mut configuration: Cib) -> Cib {
+        self.lend_state_attributes(&mut configuration);
+        state.take_configuration_of(&configuration);
+        state
     }
 
     fn lend_state_attributes(&self, other: &mut Cib) {
@@ -420,22 +435,21 @@ impl Document {
 /// What is saved of a document. The rest follows from it.
 #[derive(Serialize, Deserialize)]
 struct SavedDocument {
-    #[serde(with = "super::saving::cib")]
-    cib: Cib,
+    cib: String,
     abandoned: Version,
     epoch_s: i64,
 }
 
 impl Serialize for Document {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        SavedDocument { cib: self.cib.clone(), abandoned: self.abandoned, epoch_s: self.options.epoch_s() }.serialize(serializer)
+        SavedDocument { cib: self.cib.to_xml(), abandoned: self.abandoned, epoch_s: self.options.epoch_s() }.serialize(serializer)
     }
 }
 
 impl<'de> Deserialize<'de> for Document {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let SavedDocument { cib, abandoned, epoch_s } = SavedDocument::deserialize(deserializer)?;
-        let mut document = Self { abandoned, ..Self::of(cib) };
+        let mut document = Self { abandoned, ..Self::of(Cib::parse(cib).map_err(serde::de::Error::custom)?) };
         document.set_time(epoch_s);
         Ok(document)
     }
@@ -488,7 +502,10 @@ fn apply(cib: &mut Cib, change: &StateChange) {
 }
 
 /// A document as text, without its status section.
-fn configuration_text(cib: &Cib) -> String {
+pub(crate) fn configuration_text(cib: &Cib) -> String {
+    if cib.root().attr(QUORUM_PANIC).is_none() {
+        return cib.to_xml_without(is_status);
+    }
     let mut kept = cib.without(is_status);
     // A node that starts with it would fence itself, although it never had quorum.
     let root = kept.root().element_id();

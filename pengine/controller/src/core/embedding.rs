@@ -50,6 +50,11 @@ impl Core {
         self.context.engine_settings()
     }
 
+    /// What the last decision has found out.
+    pub(crate) fn planner(&self) -> &pengine::Planner {
+        self.executor.planner()
+    }
+
     /// The nodes of the configuration.
     pub(crate) fn configured_members(&self) -> impl Iterator<Item = Member> {
         let member = |node: ElementRef<'_>| Some(Member { name: node.attr("uname")?.to_owned(), id: node.id()?.to_owned() });

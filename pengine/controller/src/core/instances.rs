@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use pengine::Cib;
-use pengine::cib::{ElementRef, TieGraph, TieKind, makes_node};
+use pengine::cib::edit::is_resource;
+use pengine::cib::{ElementRef, makes_node};
 use pengine::report::document::PrimitiveStatus;
 
 use super::context::Context;
@@ -20,9 +21,7 @@ impl Context {
             active.retain(|instance| primitives.contains(base_name(&instance.name)));
             active
         };
-        let alone = related(primitives, [configuration, self.document.cib()]).map(|related| {
-            read(self.document.part_with_configuration(configuration, |element| is_of_another(element, &related)))
-        });
+        let alone = self.part_with(primitives, configuration).map(read);
         // What a failure leads to depends on whether another resource gets the node fenced.
         let alone = alone.filter(|found| found.iter().all(|instance| !instance.failed && !instance.blocked));
         alone.unwrap_or_else(|| read(self.document.with_configuration(configuration)))
@@ -32,21 +31,29 @@ impl Context {
     pub fn present_instances_of(&self, primitives: &BTreeSet<&str>) -> Vec<PrimitiveStatus> {
         self.instances_of(primitives, self.document.cib())
     }
-}
 
-/// The primitives with their groups and clones, and the other members of these. None if resources refer to each other, or if nodes
-/// depend on resources.
-fn related<'c>(primitives: &BTreeSet<&'c str>, documents: [&'c Cib; 2]) -> Option<BTreeSet<&'c str>> {
-    let mut elements = documents.into_iter().filter_map(Cib::resources).flat_map(ElementRef::descendants);
-    if elements.any(|element| makes_node(element) || element.attr("id-ref").is_some()) {
-        return None;
+    /// The present state and a configuration, with only some primitives and their groups and clones. None if these refer to other
+    /// resources, or if nodes depend on resources.
+    pub fn part_with(&self, primitives: &BTreeSet<&str>, configuration: &Cib) -> Option<Cib> {
+        let present = self.document.cib();
+        let other = (!std::ptr::eq(configuration, present)).then_some(configuration);
+        let mut elements = other.and_then(Cib::resources).into_iter().flat_map(ElementRef::descendants);
+        if !self.document.remotes().is_empty() || elements.any(makes_node) {
+            return None;
+        }
+        let tops = || [present].into_iter().chain(other).filter_map(Cib::resources).flat_map(ElementRef::children);
+        let mut related = primitives.clone();
+        for top in tops().filter(|&top| parts(top).any(|id| primitives.contains(id))) {
+            related.extend(parts(top));
+        }
+        let part = self.document.part_with_configuration(configuration, &related);
+        let has_references = part.root().child("configuration")?.descendants().any(|element| element.attr("id-ref").is_some());
+        (!has_references).then_some(part)
     }
-    let family = |cib: &'c Cib| TieGraph::of(cib.root(), |kind| kind == TieKind::Whole).reach(primitives.iter().copied());
-    Some(documents.into_iter().flat_map(family).collect())
 }
 
-/// Whether an element is the configuration or a history of a resource that is not among these.
-fn is_of_another(element: ElementRef<'_>, related: &BTreeSet<&str>) -> bool {
-    matches!(element.name(), "lrm_resource" | "primitive" | "group" | "clone" | "master")
-        && !element.id().is_some_and(|id| related.contains(base_name(id)))
+/// The ids of a resource and of the resources in it.
+fn parts(top: ElementRef<'_>) -> impl Iterator<Item = &str> {
+    let inner = (top.name() != "primitive").then(|| top.descendants().skip(1).filter(|part| is_resource(part.name())));
+    std::iter::once(top).chain(inner.into_iter().flatten()).filter_map(ElementRef::id)
 }

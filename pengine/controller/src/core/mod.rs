@@ -77,6 +77,7 @@ pub use command::{Command, Digests, ReportSource, Work, WorkerReport};
 pub use configurator::SaveDemand;
 pub use configurator::guard::Checks;
 pub use corosync::{CorosyncState, HEARTBEAT_MS};
+pub(crate) use document::configuration_text;
 pub use document::{DAEMON, Document, Draft, Primitives, base_name, section};
 pub use event::*;
 pub(crate) use fencing::split_fencing_key;
@@ -226,7 +227,8 @@ impl Core {
 
     /// Handles an input. Returns the outputs in the order in which they must be carried out.
     pub fn react(&mut self, now: Now, input: CoreInput) -> Vec<CoreOutput> {
-        self.step(now, |core| match input {
+        let earlier = if matches!(input, CoreInput::Tick) { self.context.commands.len() } else { 0 };
+        self.step_beside(earlier, now, |core| match input {
             CoreInput::MembershipChanged(membership) => {
                 core.context.members.set_online(membership);
                 core.fencer.handle(&mut core.context, FencerInput::ShutOutFenced);
@@ -256,6 +258,7 @@ impl Core {
         }
         let deadlines = [
             self.next_decision(),
+            self.executor.next_batch(&self.context),
             fencing::deadline(&self.context),
             self.context.commands.deadline(),
             self.context.shared.attributes.deadline(),
@@ -266,13 +269,18 @@ impl Core {
 
     /// Does something at this time, and all that can follow at once.
     fn step(&mut self, now: Now, act: impl FnOnce(&mut Self)) -> Vec<CoreOutput> {
+        self.step_beside(0, now, act)
+    }
+
+    /// The same with a new batch of commands, beside so many earlier ones.
+    fn step_beside(&mut self, earlier: usize, now: Now, act: impl FnOnce(&mut Self)) -> Vec<CoreOutput> {
         self.context.set_time(now);
         self.route();
         act(self);
         self.route();
         self.send(FencerInput::Continue);
         self.send(ExecutorInput::SendInheritedNotifications);
-        while self.executor.start_next_step(&mut self.context) {
+        while self.executor.start_next_step(&mut self.context, earlier) {
             self.route();
         }
         self.executor.end_transitions(&mut self.context, &self.fencer);

@@ -132,6 +132,11 @@ impl OpenCommands {
         self.last
     }
 
+    /// How many results are waited for.
+    pub fn len(&self) -> usize {
+        self.open.len()
+    }
+
     /// Whether no result is waited for.
     pub fn is_empty(&self) -> bool {
         self.open.is_empty()

@@ -50,8 +50,6 @@ pub(crate) struct Rehearsal {
     pub(super) has_stuck_removal: bool,
     /// The primitives that were told to stop before their removal.
     pub(super) stopped_first: BTreeSet<String>,
-    /// The parameters that need a restart, for each primitive whose agent can reload the others.
-    fixed_parameters: BTreeMap<String, Vec<String>>,
     /// The configured nodes, if they decide which nodes can be members.
     nodes: Option<BTreeSet<String>>,
     /// The CIB with the devices that have failed, if they are taken to keep failing.
@@ -66,14 +64,9 @@ pub(crate) struct Rehearsal {
 
 impl Rehearsal {
     pub(crate) fn of(core: &Core) -> Self {
-        let fixed_parameters = core.document().histories().filter_map(|(_, history)| {
-            let names = history.children().find_map(|entry| entry.attr("op-force-restart"))?;
-            Some((base_name(history.id()?).to_owned(), names.split_whitespace().map(str::to_owned).collect()))
-        });
         let (connecting, others): (Vec<Command>, Vec<Command>) =
             core.context.commands.iter().cloned().partition(|command| attempt_to_connect(command).is_some());
         let mut rehearsal = Self {
-            fixed_parameters: fixed_parameters.collect(),
             core: core.clone().without_inputs(),
             work: Vec::new(),
             probed: BTreeMap::new(),
@@ -190,7 +183,7 @@ impl Rehearsal {
     }
 
     /// Does all that the core wants to do.
-    pub(super) fn settle(&mut self) -> Result<(), Rejection> {
+    pub(crate) fn settle(&mut self) -> Result<(), Rejection> {
         for _ in 0..MAX_WAITS {
             self.refusal.take().map_or(Ok(()), Err)?;
             while !self.commands.is_empty() {
@@ -284,7 +277,13 @@ impl Rehearsal {
 
     /// What a node would report from the agent's meta-data. The histories show which parameters need a restart.
     fn restart_digest(&self, operation: &Operation) -> Option<ParameterDigest> {
-        let names = self.fixed_parameters.get(base_name(&operation.resource)).filter(|_| operation.interval_ms == 0)?.clone();
+        if operation.interval_ms > 0 {
+            return None;
+        }
+        let histories = self.core.document().histories_of(&[base_name(&operation.resource)].into());
+        let names =
+            histories.filter_map(|(_, history)| history.children().find_map(|entry| entry.attr("op-force-restart"))).last()?;
+        let names: Vec<String> = names.split_whitespace().map(str::to_owned).collect();
         let digest = operation.digest_of(|name| names.iter().any(|fixed| fixed == name));
         Some(ParameterDigest { names, digest })
     }

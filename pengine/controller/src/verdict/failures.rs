@@ -62,7 +62,8 @@ pub(super) fn issues(cib: &Cib, status: &ClusterStatus) -> Vec<Issue> {
     let instances = |failure: &Failure| by_name.get(failure.resource.as_str()).map_or(&[][..], Vec::as_slice);
     let mut issues: Vec<Issue> = newest.values().map(|failure| of_failure(failure, instances(failure))).collect();
     let failed: BTreeSet<&str> = newest.keys().map(|(resource, _)| resource.as_str()).collect();
-    let probes = useless_probes(cib);
+    let has_failed_probes = by_name.values().flatten().any(|instance| instance.failed_probe.is_some());
+    let probes = if has_failed_probes { useless_probes(cib) } else { BTreeMap::new() };
     for (name, instances) in by_name.iter().filter(|(name, _)| !failed.contains(*name)) {
         issues.extend(instances.iter().find_map(|instance| without_failure(instance, probes.get(name).copied())));
     }

@@ -25,6 +25,7 @@ use serde::{Deserialize, Serialize};
 pub use evidence::{evidence_for, evidence_on};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
+pub(crate) use of_cib::Reading;
 pub use remedy::{Remedy, TERMINATE};
 pub use set_aside::SET_ASIDE;
 pub(crate) use status::{VERSION, pending_word};

@@ -7,25 +7,45 @@ use pengine::explain::{Chain, Fact, Subject, chains};
 use pengine::fencing::FenceSetup;
 use pengine::report::document::{ClusterStatus, NodeStatus, NodeType, PrimitiveStatus, ResourceStatus};
 use pengine::wanted::{Assessment, Circumstances, Hindrance, Shortfall, Wanted};
-use pengine::{Cib, Settings, Snapshot, base_name};
+use pengine::{Cib, Settings, Snapshot, Utilization, base_name};
 
 use super::{Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, levels, replicas};
 
 /// For how many issues causes are searched. Each search may visit the whole cluster.
 const MOST_EXPLANATIONS: usize = 20;
 
+/// What the scheduler reads from a CIB, before it plans.
+#[derive(Debug)]
+pub(crate) struct Reading {
+    pub status: ClusterStatus,
+    pub utilization: Utilization,
+    misses_device: bool,
+    unconnected: Vec<String>,
+}
+
+impl Reading {
+    pub(crate) fn of(cib: &Cib, settings: &Settings) -> Self {
+        let mut snapshot = Snapshot::read(cib, settings).with_all_failures();
+        let (misses_device, status) = (snapshot.misses_fence_device(), snapshot.status());
+        Self { status, utilization: snapshot.utilization(), misses_device, unconnected: snapshot.unconnected_remotes() }
+    }
+}
+
 impl Verdict {
     /// Judges a CIB. That takes one plan, and a few more if something is down.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> Self {
-        let mut snapshot = Snapshot::read(cib, settings).with_all_failures();
-        let (misses_device, status) = (snapshot.misses_fence_device(), snapshot.status());
-        let unconnected = snapshot.unconnected_remotes();
+        Self::of_reading(cib, settings, circumstances, &Reading::of(cib, settings))
+    }
+
+    /// The same for a caller that needs the state, too.
+    pub(crate) fn of_reading(cib: &Cib, settings: &Settings, circumstances: Circumstances, reading: &Reading) -> Self {
+        let Reading { status, misses_device, unconnected, .. } = reading;
         let Assessment { mut shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, starting, .. } =
             Assessment::of(cib, settings, circumstances);
 
-        absent_remotes::name_maintenance(&status, &mut shortfalls);
-        let mut issues = failures::issues(cib, &status);
+        absent_remotes::name_maintenance(status, &mut shortfalls);
+        let mut issues = failures::issues(cib, status);
         issues.extend(duplicates.into_iter().map(|duplicate| {
             let remedy = Remedy::Explain { resource: duplicate.resource.clone() };
             Issue::problem(IssueKind::Duplicate(duplicate), remedy)
@@ -34,20 +54,20 @@ impl Verdict {
             issues.push(Issue::problem(IssueKind::NoQuorum { is_ignored: ignores_quorum }, Remedy::RestoreQuorum));
         }
         issues.extend(misses_device.then(|| no_fence_device(cib, &shortfalls)));
-        issues.extend(disabled_fence_devices(cib, settings, &status));
-        issues.extend(of_nodes(&status, &unconnected));
+        issues.extend(disabled_fence_devices(cib, settings, status));
+        issues.extend(of_nodes(status, unconnected));
         issues.extend(shortfalls.into_iter().map(|shortfall| {
             let remedy = Remedy::against(&shortfall);
             Issue::problem(IssueKind::Unmet(shortfall), remedy)
         }));
-        issues.extend(bans::without_failover(cib, settings, &status));
+        issues.extend(bans::without_failover(cib, settings, status));
         issues.extend(passed_over.into_iter().map(|(resource, nodes)| {
             let remedy = Remedy::cleanup(&resource);
             Issue::problem(IssueKind::PassedOver { resource, nodes: nodes.into_iter().collect() }, remedy)
         }));
-        issues.extend(replicas::outdated(&status));
+        issues.extend(replicas::outdated(status));
         issues.extend(replicas::may_need_repair(cib, settings, &issues));
-        issues.extend(unmanaged(&status));
+        issues.extend(unmanaged(status));
         issues.extend(super::set_aside::notes(cib));
         let ticket_note = |resource| Issue::note(IssueKind::MissingTicket { resource }, Remedy::ShowTickets);
         issues.extend(without_ticket.into_iter().map(ticket_note));
@@ -55,9 +75,9 @@ impl Verdict {
 
         // The issues are complete. What follows sets their remedies, their explanations and their levels, each by itself.
         bans::offer_clearing(cib, settings, &mut issues);
-        absent_remotes::advise(&status, &unconnected, &mut issues);
+        absent_remotes::advise(status, unconnected, &mut issues);
         let with_own_cause = explain(cib, settings, &mut issues);
-        levels::set(&mut issues, &unconnected, &with_own_cause);
+        levels::set(&mut issues, unconnected, &with_own_cause);
         let mut verdict = Self { starting, ..Self::default() };
         verdict.extend(issues);
         verdict

@@ -22,4 +22,5 @@ pub mod resource_settings;
 pub mod search;
 pub mod simulate;
 mod stuck;
+pub mod utilization;
 pub mod wanted;

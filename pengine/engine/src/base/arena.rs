@@ -102,6 +102,11 @@ impl<T> Arena<T> {
         self.items.len()
     }
 
+    /// Returns an element, unless the id is from a larger arena.
+    pub fn get(&self, id: Id<T>) -> Option<&T> {
+        self.items.get(id.index())
+    }
+
     /// Returns all ids in order of creation.
     pub fn ids(&self) -> impl DoubleEndedIterator<Item = Id<T>> + use<T> {
         (0..self.items.len()).map(Id::new)

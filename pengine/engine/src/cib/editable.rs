@@ -44,6 +44,19 @@ impl EditableCib {
         Self { tree, root }
     }
 
+    /// The same document, with the newest schema.
+    #[cfg(feature = "configure")]
+    pub(crate) fn of(cib: super::Cib) -> Self {
+        let (tree, root) = cib.into_tree();
+        Self { tree, root }
+    }
+
+    /// The reverse of [`Self::of`].
+    #[cfg(feature = "configure")]
+    pub(crate) fn into_cib(self) -> super::Cib {
+        super::Cib::of_tree(self.tree, self.root)
+    }
+
     /// Returns the `cib` element.
     #[must_use]
     pub fn root(&self) -> ElementRef<'_> {

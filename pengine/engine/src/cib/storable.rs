@@ -61,6 +61,10 @@ pub fn check_value(place: &str, value: &str) -> Result<(), Unstorable> {
 ///
 /// It has a forbidden character.
 pub fn check_characters(place: &str, text: &str) -> Result<(), Unstorable> {
+    // U+FFFE and U+FFFF begin with 0xef.
+    if text.bytes().all(|byte| byte >= b' ' && byte != 0xef) {
+        return Ok(());
+    }
     let forbidden = text.chars().find(|&letter| is_forbidden(letter));
     forbidden.map_or(Ok(()), |letter| Err(Unstorable::Character { place: shortened(place), letter }))
 }

@@ -2,47 +2,59 @@
 
 use super::storable::{MAX_DEPTH, as_stored};
 use super::{ElementRef, Tree, write_attribute};
+use crate::base::passes;
 
 /// Writes an element and everything in it, also the comments.
 #[must_use]
 pub fn write_xml(element: ElementRef<'_>) -> String {
     let mut text = String::new();
+    write_without(&mut text, element, &|_| false);
+    text
+}
+
+/// Appends an element to a text, without some of the elements in it.
+pub(super) fn write_without(text: &mut String, element: ElementRef<'_>, is_left_out: &dyn Fn(ElementRef<'_>) -> bool) {
     let tree: &Tree = element.tree();
     // Each entry of the stack opens or closes an element. There is no recursion, so a deep document can't overflow the call stack.
     let mut stack = vec![(element.element_id(), 0, false)];
     while let Some((id, depth, is_end)) = stack.pop() {
         let element = tree.get(id);
         if is_end {
-            write_comments(&mut text, element.comments_at_end(), depth + 1);
-            indent(&mut text, depth);
-            text.extend(["</", element.name(), ">\n"]);
+            write_comments(text, element.comments_at_end(), depth + 1);
+            indent(text, depth);
+            text.push_str("</");
+            text.push_str(element.name());
+            text.push_str(">\n");
             continue;
         }
         if depth > 0 {
-            write_comments(&mut text, element.comments_before(), depth);
+            write_comments(text, element.comments_before(), depth);
         }
-        indent(&mut text, depth);
-        text.extend(["<", element.name()]);
+        indent(text, depth);
+        text.push('<');
+        text.push_str(element.name());
         for (name, value) in element.attributes() {
             // Writing into a string can't fail.
-            let _ = write_attribute(&mut text, name, value);
+            let _ = write_attribute(text, name, value);
         }
-        if element.children().next().is_none() && element.comments_at_end().next().is_none() {
-            text.push_str("/>\n");
-            continue;
-        }
-        text.push_str(">\n");
         stack.push((id, depth, true));
         let first = stack.len();
-        stack.extend(element.children().map(|child| (child.element_id(), depth + 1, false)));
-        stack[first..].reverse();
+        let children = element.children().filter(|&child| !is_left_out(child));
+        stack.extend(children.map(|child| (child.element_id(), depth + 1, false)));
+        if stack.len() == first && element.comments_at_end().next().is_none() {
+            stack.pop();
+            text.push_str("/>\n");
+        } else {
+            stack[first..].reverse();
+            text.push_str(">\n");
+        }
     }
-    text
+    passes::count(|passes| passes.written_bytes += text.len());
 }
 
 fn indent(text: &mut String, depth: usize) {
     // Without a limit, the text of a deep document would grow with the square of its depth.
-    text.extend(std::iter::repeat_n("  ", depth.min(MAX_DEPTH)));
+    (0..depth.min(MAX_DEPTH)).for_each(|_| text.push_str("  "));
 }
 
 /// Writes each comment on its own.

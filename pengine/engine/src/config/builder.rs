@@ -9,7 +9,7 @@ use super::part::{Part, Values, time};
 use super::{
     Colocation, Config, ConfigError, Constraint, Fencing, Location, NoQuorum, Node, Order, Resource, Step, Strategy, Subject,
 };
-use crate::analysis::check::Finding;
+use crate::analysis::check::{Finding, changed_parts, new_findings};
 use crate::cib::{Cib, EditableCib, Score, xml_id};
 
 /// The schema of new configurations.
@@ -165,8 +165,8 @@ impl ConfigBuilder {
         if self.resource_defaults.get("resource-stickiness").is_none() {
             self = self.stickiness(1);
         }
-        let config = Config::with_findings(self.merged_into(EditableCib::empty(SCHEMA))?)?;
-        ConfigError::of_findings(config.warnings.iter().filter(|finding| is_error_in_program(finding)))?;
+        let config = Config::of(self.merged_into(EditableCib::empty(SCHEMA))?)?;
+        ConfigError::of_findings(config.warnings().iter().filter(|finding| is_error_in_program(finding)))?;
         Ok(config)
     }
 
@@ -179,13 +179,15 @@ impl ConfigBuilder {
     ///
     /// As for [`Self::build`]. Errors that the CIB had before block nothing.
     pub fn update(&self, cib: &Cib) -> Result<Config, ConfigError> {
-        let before = EditableCib::parse(&cib.without(|element| element.name() == "node_state").to_xml())?;
-        let config = Config::with_findings(self.merged_into(before.clone())?)?;
-        let mut errors = config.warnings.iter().filter(|finding| is_error_in_program(finding)).peekable();
-        if errors.peek().is_some() {
-            let identity = |finding: &Finding| (finding.code, finding.id.clone(), finding.message.clone());
-            let known: FxHashSet<_> = Config::with_findings(before)?.warnings.iter().map(identity).collect();
-            ConfigError::of_findings(errors.filter(|finding| !known.contains(&identity(finding))))?;
+        let config = Config::of(self.merged_into(Config::without_state(cib))?)?;
+        let in_parts = changed_parts(cib, &config.cib).map(|[before, after]| new_findings(&before, &after, 0));
+        if in_parts.is_none_or(|found| found.iter().any(is_error_in_program)) {
+            let mut errors = config.warnings().iter().filter(|finding| is_error_in_program(finding)).peekable();
+            if errors.peek().is_some() {
+                let identity = |finding: &Finding| (finding.code, finding.id.clone(), finding.message.clone());
+                let known: FxHashSet<_> = Config::of(Config::without_state(cib))?.warnings().iter().map(identity).collect();
+                ConfigError::of_findings(errors.filter(|finding| !known.contains(&identity(finding))))?;
+            }
         }
         Ok(config)
     }

@@ -28,11 +28,12 @@ mod rule;
 mod state;
 mod subject;
 
+use std::sync::OnceLock;
 use std::time::Duration;
 
-use crate::analysis::check::{Finding, check_parsed};
+use crate::analysis::check::{Finding, check};
 use crate::cib::storable::check_element;
-use crate::cib::{Cib, EditableCib, ElementId, ElementRef};
+use crate::cib::{Cib, EditableCib};
 use crate::crm_language;
 
 pub use crate::cib::Score;
@@ -58,7 +59,8 @@ pub const fn secs(seconds: u64) -> Duration {
 #[derive(Debug, Clone)]
 pub struct Config {
     cib: Cib,
-    warnings: Vec<Finding>,
+    /// Found on first use, because an update checks only what it changes.
+    findings: OnceLock<Vec<Finding>>,
 }
 
 impl Config {
@@ -73,8 +75,8 @@ impl Config {
     ///
     /// The configuration has errors.
     pub fn from_cib(cib: &Cib) -> Result<Self, ConfigError> {
-        let config = Self::with_findings(EditableCib::parse(&cib.to_xml())?)?;
-        ConfigError::of_findings(config.warnings.iter().filter(|finding| error::is_error(finding)))?;
+        let config = Self::of(Self::without_state(cib))?;
+        ConfigError::of_findings(config.warnings().iter().filter(|finding| error::is_error(finding)))?;
         Ok(config)
     }
 
@@ -88,15 +90,14 @@ impl Config {
         Self::from_cib(&Cib::parse(cib.to_xml())?)
     }
 
-    /// Checks a document. The errors are among the warnings.
-    fn with_findings(mut cib: EditableCib) -> Result<Self, ConfigError> {
-        let states: Vec<ElementId> =
-            cib.root().children_named("status").flat_map(ElementRef::children).map(ElementRef::element_id).collect();
-        states.into_iter().for_each(|state| cib.tree_mut().remove(state));
+    /// Takes a document without a state. Its errors are among the warnings.
+    fn of(cib: EditableCib) -> Result<Self, ConfigError> {
         check_element(cib.root()).map_err(|reason| ConfigError::of([reason]))?;
-        let text = cib.to_xml();
-        let cib = Cib::parse(text.as_str())?;
-        Ok(Self { warnings: check_parsed(&text, &cib, 0)?.findings, cib })
+        Ok(Self { cib: cib.into_cib(), findings: OnceLock::new() })
+    }
+
+    fn without_state(cib: &Cib) -> EditableCib {
+        EditableCib::of(cib.without(|element| element.parent().is_some_and(|parent| parent.name() == "status")))
     }
 
     /// The configuration as a CIB without a state. [`Cib::to_xml`] gives a text to keep.
@@ -108,6 +109,7 @@ impl Config {
     /// What may be a mistake, although the cluster can work with it.
     #[must_use]
     pub fn warnings(&self) -> &[Finding] {
-        &self.warnings
+        // The text of a document that can be stored is a CIB.
+        self.findings.get_or_init(|| check(&self.cib.to_xml(), 0).map(|found| found.findings).unwrap_or_default())
     }
 }

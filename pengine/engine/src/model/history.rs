@@ -6,7 +6,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use smol_str::SmolStr;
 
 use crate::cib::{Cib, ElementId, ElementRef};
-use crate::model::{DigestCache, NodeId, ResourceId};
+use crate::model::{DigestCache, KnownHistory, NodeId, ResourceId};
 
 /// Results of reading the histories that later phases or outputs need.
 #[derive(Debug, Clone, Default)]
@@ -68,6 +68,8 @@ pub struct HistoryCaches<'c> {
     pub failures: FxHashMap<NodeId, Arc<FailureAttributes>>,
     /// The instances of an anonymous clone that are active on a node or have a pending action there, sorted.
     pub instances: FxHashMap<(ResourceId, NodeId), Vec<ResourceId>>,
+    /// What each kind of quiet history in the document's catalog means.
+    pub quiet: FxHashMap<usize, Option<KnownHistory>>,
     /// All instances of the anonymous clone before this position are in use.
     pub first_free: FxHashMap<ResourceId, usize>,
 }

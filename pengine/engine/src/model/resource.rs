@@ -329,6 +329,11 @@ impl Parameters {
 }
 
 impl Resource {
+    /// Whether it isn't managed. A fence device that runs nowhere doesn't count, because nothing waits for its stop.
+    pub fn may_hold_up_stops(&self) -> bool {
+        !self.managed && (!self.fencing_device || !self.active_on.is_empty())
+    }
+
     /// Creates a primitive with default values.
     #[must_use]
     pub fn new(id: String, element: ElementId) -> Self {

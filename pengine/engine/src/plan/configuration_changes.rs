@@ -1,7 +1,7 @@
 //! Changes of the configuration since the last operations (HIST-87 to HIST-90, ACT-33 to ACT-41).
 
 use crate::actions::{clear_fail_count, digest, ensure_action, order, set_reason, trigger_unfencing};
-use crate::cib::{ElementId, ElementRef, whole_minutes_text};
+use crate::cib::{ElementRef, whole_minutes_text};
 use crate::model::{
     ActionKey, DeferredCheck, DigestCache, KnownHistory, NodeId, OrderingKinds, Reason, ResourceId, SchedulerState, ScoreLine,
     Side, Task,
@@ -11,6 +11,7 @@ use crate::read::history::digests::{DigestComparison, compare_digests, differs_o
 use crate::read::history::entry::HistoryEntry;
 use crate::read::history::expiry::is_failure_outdated;
 use crate::read::history::index::lists;
+use crate::read::history::known::{AGENT, differing, known_history};
 use crate::read::history::order::{ActiveSpan, sorted_entries};
 use crate::read::history::{CountedFailures, update_fail_count};
 use rustc_hash::FxHashMap;
@@ -26,7 +27,7 @@ pub fn check_all(run: &mut SchedulerState<'_>) {
         }
         let Some(list) = lists(run).list(&run[node].name) else { continue };
         for history in list.children_named("lrm_resource").filter(|history| history.children().next().is_some()) {
-            match run.known_histories.and_then(|known| known.get(history)) {
+            match known_history(run, node, history) {
                 Some(KnownHistory::Quiet { resource, .. }) if !run[resource].active_on.contains(&node) => continue,
                 Some(KnownHistory::AsConfigured { resource, .. }) if !run[resource].maintenance && !run[node].maintenance => {
                     continue;
@@ -120,20 +121,6 @@ fn check_history<'c>(run: &mut SchedulerState<'c>, node: NodeId, id: ResourceId,
     if active {
         check_entries(run, node, id, history);
     }
-}
-
-/// The attributes that name an agent.
-const AGENT: [&str; 3] = ["type", "class", "provider"];
-
-/// The attributes that name an agent and differ between a definition and a history, or another definition.
-fn differing(run: &SchedulerState<'_>, definition: ElementId, other: ElementRef<'_>) -> impl Iterator<Item = &'static str> {
-    let definition = run.cluster.definitions.get(definition);
-    AGENT.into_iter().filter(move |name| definition.attr(name) != other.attr(name))
-}
-
-/// Whether a resource is configured with the agent of a history.
-pub fn is_configured_with_agent_of(run: &SchedulerState<'_>, resource: ResourceId, history: ElementRef<'_>) -> bool {
-    differing(run, run[resource].xml, history).next().is_none()
 }
 
 /// Whether [`check_all`] finds nothing in the history of an active resource, as long as nothing is in maintenance.

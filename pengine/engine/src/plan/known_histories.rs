@@ -1,17 +1,16 @@
 //! Finds out which histories need not be read again for changed copies of a CIB.
 
 use crate::cib::{Cib, ElementRef, parse_integer};
-use crate::model::{KnownHistories, KnownHistory, NodeId, ResourceId, SchedulerState};
-use crate::plan::configuration_changes::{is_as_configured, is_configured_with_agent_of};
+use crate::model::{KnownHistories, KnownHistory, NodeId, SchedulerState};
+use crate::plan::configuration_changes::is_as_configured;
 use crate::read::history::index::lists;
+use crate::read::history::known::{Owner, as_quiet, is_quiet, known_history, plain_owner};
 use crate::read::history::plain_history::PlainHistory;
-use crate::read::history::quiet_probe::is_quiet_probe;
-use crate::read::resources::properties::requested_role;
 
 /// Looks at all histories after they were read.
 pub fn examine_all(run: &mut SchedulerState<'_>) -> KnownHistories {
     let mut known = KnownHistories::default();
-    let can_know = !has_rules(run.cib) && !run.cluster.options.shutdown_lock;
+    let can_know = !has_rules(run.cib);
     for node in run.cluster.node_order.clone() {
         let Some(list) = lists(run).list(&run[node].name) else { continue };
         for history in list.children_named("lrm_resource") {
@@ -33,35 +32,13 @@ pub fn has_rules(cib: &Cib) -> bool {
 }
 
 fn examine<'c>(run: &mut SchedulerState<'c>, node: NodeId, history: ElementRef<'c>) -> Option<KnownHistory> {
-    let (resource, is_instance) = owner(run, node, history.id()?)?;
-    let is_plain = run[resource].is_primitive()
-        && !run[resource].removed
-        && !run[resource].is_connection
-        && run[resource].failure_timeout_ms == 0
-        && run.cluster.bundle_of(resource).is_none();
-    if !is_plain || !is_configured_with_agent_of(run, resource, history) {
-        return None;
+    if let Some(known) = known_history(run, node, history) {
+        return Some(known);
     }
-    let plain = PlainHistory::of(history);
-    if is_quiet_probe(history) || plain == Some(PlainHistory::Stop) {
-        let next_role = requested_role(run, resource).unwrap_or_default();
-        return (!is_instance).then_some(KnownHistory::Quiet { resource, next_role });
+    let owner @ Owner { resource, is_instance } = plain_owner(run, node, history)?;
+    if is_quiet(history) {
+        return as_quiet(run, owner);
     }
-    let monitor_ms = if let Some(PlainHistory::Run { monitor_ms }) = plain { Some(monitor_ms) } else { None };
+    let monitor_ms = if let Some(PlainHistory::Run { monitor_ms }) = PlainHistory::of(history) { Some(monitor_ms) } else { None };
     is_as_configured(run, node, resource, history).then_some(KnownHistory::AsConfigured { resource, is_instance, monitor_ms })
-}
-
-/// Returns the resource that a history belongs to, and whether it is an instance of an anonymous clone. Such an instance must be active,
-/// because otherwise nobody knows which one it is.
-fn owner(run: &SchedulerState<'_>, node: NodeId, name: &str) -> Option<(ResourceId, bool)> {
-    let candidates = run.cluster.by_name.get(name)?;
-    let is_instance = |&&at: &&ResourceId| run.cluster.is_anonymous_clone(run.cluster.top_of(at));
-    if let &[only] = candidates.as_slice()
-        && !is_instance(&&only)
-    {
-        return (run[only].id == name).then_some((only, false));
-    }
-    let mut active = candidates.iter().filter(|&&at| run[at].active_on.contains(&node));
-    let first = active.next().filter(is_instance)?;
-    active.next().is_none().then_some((*first, true))
 }

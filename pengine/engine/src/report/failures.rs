@@ -4,6 +4,7 @@ use std::fmt::Write;
 
 use crate::cib::{ElementRef, TimeZone, parse_integer};
 use crate::model::{NodeId, PrintedKey, ResourceId, SchedulerState};
+use crate::read::history::failure_attributes::failure_attributes;
 use crate::read::history::{CountedFailures, FailCount, update_fail_count};
 
 use super::{Page, execution_text, exit_text};
@@ -31,6 +32,9 @@ pub(super) fn node_failures(run: &mut SchedulerState<'_>) -> Vec<NodeFailures> {
 }
 
 fn counted_failures(run: &mut SchedulerState<'_>, node: NodeId, state: ElementRef<'_>) -> Vec<(String, ResourceId, FailCount)> {
+    if failure_attributes(run, node).all.is_empty() {
+        return Vec::new();
+    }
     let histories = state.child("lrm").and_then(|lrm| lrm.child("lrm_resources"));
     let names = histories.into_iter().flat_map(|all| all.children_named("lrm_resource")).filter_map(ElementRef::id);
     let counted = names.filter_map(|name| {

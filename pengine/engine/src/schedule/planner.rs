@@ -98,14 +98,29 @@ impl Planner {
         self.memory = Some(Memory { configuration, baseline, watch, now, root, sanitized, limits, changes_left });
         schedule
     }
+
+    /// A copy of the baseline for the present state of a CIB, and the components that have changed since the last plan.
+    pub(super) fn baseline_for(&self, cib: &Cib, settings: &Settings) -> Option<(Baseline, ComponentSet)> {
+        let memory = self.memory.as_ref().filter(|memory| memory.is_for(cib, settings) && memory.now <= settings.now)?;
+        let (root, changes) = (cib.root(), cib.root().tree().changes_since(&memory.watch)?);
+        if changes.iter().any(|change| is_configuration(cib.element(change.place()), root.element_id())) {
+            return None;
+        }
+        let mut baseline = memory.baseline.clone()?;
+        baseline.follow(cib, changes).map(|outdated| (baseline, outdated))
+    }
 }
 
 impl Memory {
+    fn is_for(&self, cib: &Cib, settings: &Settings) -> bool {
+        (self.sanitized, self.limits) == (settings.sanitized, settings.limits) && self.root == RootContent::of(cib)
+    }
+
     /// Follows the changes since the last plan.
     fn follow(&mut self, cib: &mut Cib, settings: &Settings) -> Outdated {
         let Some(changes) = cib.tree_mut().take_changes(&mut self.watch) else { return Outdated::Configuration };
         let root = cib.root().element_id();
-        if (self.sanitized, self.limits) != (settings.sanitized, settings.limits) || self.root != RootContent::of(cib) {
+        if !self.is_for(cib, settings) {
             return Outdated::Configuration;
         }
         let (of_configuration, of_state): (Vec<_>, Vec<_>) =

@@ -33,9 +33,10 @@ pub(crate) fn stop_primitives(cib: &mut Cib, ids: &BTreeSet<String>) {
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
     let is_meant = |element: &ElementRef<'_>| element.name() == "primitive" && element.id().is_some_and(|id| ids.contains(id));
     let primitives: Vec<ElementId> = resources.filter(is_meant).map(ElementRef::element_id).collect();
-    let tops = cib.section("resources").into_iter().flat_map(ElementRef::children).filter(|top| top.name() != "template");
-    let whole = tops.filter(|top| primitives_below(*top).iter().all(|id| ids.contains(id)));
-    let whole: Vec<ElementId> = whole.filter(|top| !primitives_below(*top).is_empty()).map(ElementRef::element_id).collect();
+    let tops = cib.section("resources").into_iter().flat_map(ElementRef::children);
+    let whole = tops
+        .filter(|top| top.descendants().any(|part| is_meant(&part)) && primitives_below(*top).iter().all(|id| ids.contains(id)));
+    let whole: Vec<ElementId> = whole.map(ElementRef::element_id).collect();
     let mut editor = Editor::new(cib);
     // The cluster stops what isn't configured, even if it was unmanaged. So it may as well do that in order.
     whole.into_iter().for_each(|top| IS_MANAGED.turn_on(editor.tree(), top));

@@ -1,7 +1,8 @@
 //! Refuses a change that gives the configuration a new error. Errors that it had before block nothing.
 
 use pengine::check::{
-    Code, Finding, check_change, name_problem, new_findings, node_attribute_doubt, node_attribute_problem, ticket_typo,
+    Code, Finding, changed_parts, check_change, name_problem, new_findings, node_attribute_doubt, node_attribute_problem,
+    ticket_typo,
 };
 use pengine::cib::ElementRef;
 use pengine::{Cib, Severity};
@@ -110,17 +111,20 @@ pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: 
     if !is_checked || checks == Checks::Nothing {
         return Ok(());
     }
-    let present = context.document.configuration();
-    let mut errors = match checks {
-        Checks::All => check_change(&present, &draft.configuration(), Some(context.document.cib()), context.now.epoch_s),
-        _ => new_findings(&present, &draft.configuration(), context.now.epoch_s),
+    let added = |[before, after]: [String; 2]| match checks {
+        Checks::All => check_change(&before, &after, Some(context.document.cib()), context.now.epoch_s),
+        _ => new_findings(&before, &after, context.now.epoch_s),
     };
+    // Only the whole configuration gives an error its right words.
+    let in_parts = changed_parts(context.document.cib(), &draft.cib).map(added);
+    let in_parts = in_parts.filter(|found| !found.iter().any(|finding| checks.refuse(finding)));
+    let mut errors = in_parts.unwrap_or_else(|| added([context.document.configuration(), draft.configuration()]));
     if let ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, .. })) = &pending.change
         && !errors.iter().any(|finding| checks.refuse(finding))
         && !draft.cib.root().attr("validate-with").is_some_and(|schema| xml.contains(schema))
     {
         // The upgrade from an older schema drops what it can't use, such as a pair with a misspelt `value`.
-        errors = new_findings(&present, xml, context.now.epoch_s);
+        errors = new_findings(&context.document.configuration(), xml, context.now.epoch_s);
         errors.retain(|finding| finding.code == Code::UnknownAttribute);
     }
     errors.retain(|finding| checks.refuse(finding));

@@ -40,8 +40,8 @@ use guard::check_findings;
 use held_changes::HeldChanges;
 use monitor_settings::{monitor_settings, renew_monitors};
 use own_settings::{write_own_options, write_start_states};
-use removal::{check_removal_of_failed, check_stoppable, configured_primitives};
-use replaced_agents::{configured_agents, forget_replaced_agents};
+use removal::{check_removal_of_failed, check_stoppable, missing_primitives};
+use replaced_agents::{forget_replaced_agents, new_agents};
 
 /// A change that is not saved yet.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -321,7 +321,7 @@ impl Configurator {
             }
             result => result,
         };
-        let (of_monitors, agents) = (monitor_settings(context.document.cib()), configured_agents(context.document.cib()));
+        let (of_monitors, agents) = (monitor_settings(context.document.cib()), new_agents(context.document.cib(), &draft.cib));
         let remotes = context.document.remotes().to_vec();
         if result.is_ok() {
             note_stop_order(context, &draft.cib);
@@ -357,7 +357,7 @@ impl Configurator {
                 context.document.abandon(version);
                 self.abandon_removal(context, version, &reason);
                 context.emit(CoreOutput::Abandoned(version));
-                let reason = if configured_primitives(context.document.cib()).is_subset(&configured_primitives(&draft.cib)) {
+                let reason = if missing_primitives(context, &draft.cib).is_empty() {
                     reason
                 } else {
                     format!(

@@ -9,15 +9,17 @@
 //! Only the coordinator knows of the waiting change. If its term ends, the client learns that the change is uncertain. The resources
 //! are then still configured, so the client can safely repeat the change. They go on stopping, unless `restoration.rs` takes that back.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::convert::Infallible;
 
+use pengine::cib::edit::pairs_named;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::record::has_failed_stop;
 use pengine::report::document::PrimitiveStatus;
 use pengine::wanted::ConfigurationView;
 use pengine::{Cib, Snapshot};
 use pengine_control::{Change, CibChange, Refusal, ResourceChange, Version};
+use rustc_hash::{FxHashMap, FxHashSet};
 use serde::{Deserialize, Serialize};
 
 use super::restoration::keep_undo;
@@ -159,11 +161,14 @@ impl Configurator {
             } else if left.is_empty() || (progress.is_at_rest && removal.insists) {
                 debug_assert!(matches!(removal.requested.stage, Stage::Requested), "a removal stops its primitives once");
                 let Removal { mut requested, stopping: (stopping, version), wanted, .. } = removal;
+                requested.stage = Stage::AfterStops;
                 // Without another change in between, the result is the very configuration that was checked.
                 if version == (Version { num_updates: version.num_updates, ..context.document.version() }) {
                     requested.terms.checks = Checks::Nothing;
+                    self.replace_configuration(context, requested, wanted);
+                } else {
+                    self.replace_stops(context, requested, &stopping, &wanted);
                 }
-                self.replace_stops(context, PendingChange { stage: Stage::AfterStops, ..requested }, &stopping, &wanted);
             } else if progress.is_at_rest || is_late {
                 self.give_up_removal(
                     context,
@@ -205,12 +210,14 @@ impl Configurator {
             Ok(next.to_xml())
         });
         match merged {
-            Ok(xml) => {
-                let change = ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, base: None }));
-                self.make_or_refuse(context, PendingChange { change, ..pending });
-            }
+            Ok(xml) => self.replace_configuration(context, pending, xml),
             Err(error) => pending.reply(context, Err(error.into())),
         }
+    }
+
+    fn replace_configuration(&mut self, context: &mut Context, pending: PendingChange, xml: String) {
+        let change = ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, base: None }));
+        self.make_or_refuse(context, PendingChange { change, ..pending });
     }
 }
 
@@ -218,7 +225,9 @@ impl Configurator {
 fn is_known_not_to_stop(context: &Context, primitives: &Ids, stopping: &Draft) -> bool {
     // A group or a clone may have been told to stop as a whole.
     let are_told_to_stop = || {
-        let view = ConfigurationView::of(context.document.cib(), &context.engine_settings());
+        let present = context.document.cib();
+        let part = context.part_with(&primitives.iter().map(String::as_str).collect(), present);
+        let view = ConfigurationView::of(part.as_ref().unwrap_or(present), &context.engine_settings());
         let is_told = |id: &String| view.primitives().get(id).is_some_and(|primitive| primitive.is_told_to_stop);
         primitives.iter().all(is_told) && instances(context, primitives).iter().all(|instance| instance.managed)
     };
@@ -231,7 +240,7 @@ pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, change
     if pending.terms.on_stuck_removal == OnStuckRemoval::InsistIfKnown || !matches!(pending.stage, Stage::Requested) {
         return Ok(());
     }
-    let removed = &configured_primitives(context.document.cib()) - &configured_primitives(changed);
+    let removed = missing_primitives(context, changed);
     let active = context.present_instances_of(&removed);
     let running = active.iter().filter(|instance| stops_before_removal(&instance.agent));
     let running = running.map(|instance| (base_name(&instance.name), instance.managed, instance.blocked));
@@ -241,6 +250,10 @@ pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, change
 
 /// Fails if a change removes a blocked primitive, and so gets its node fenced: the primitive loses its `on-fail=block`.
 pub(super) fn check_removal_of_failed(context: &Context, changed: &Cib) -> Result<(), Rejection> {
+    let reshaped = reshaped(context.document.cib(), &shapes(changed));
+    if context.present_instances_of(&reshaped).iter().all(|instance| !instance.blocked) {
+        return Ok(());
+    }
     let active = instances(context, &running_and_removed(context, changed));
     let mut blocked = active.iter().filter(|primitive| primitive.blocked).peekable();
     if blocked.peek().is_none() {
@@ -262,34 +275,34 @@ fn unclean_nodes(context: &Context, cib: &Cib) -> BTreeSet<String> {
 }
 
 fn failed_stops(context: &Context, primitives: &Ids) -> Ids {
-    let histories = context.document.histories().filter_map(|(_, history)| Some((base_name(history.id()?), history)));
-    let failed = histories.filter(|(name, history)| primitives.contains(*name) && has_failed_stop(*history));
-    failed.map(|(name, _)| name.to_owned()).collect()
+    let histories = context.document.histories_of(&primitives.iter().map(String::as_str).collect());
+    let failed = histories.filter(|(_, history)| has_failed_stop(*history)).filter_map(|(_, history)| history.id());
+    failed.map(|name| base_name(name).to_owned()).collect()
 }
 
 /// The primitives that run, and that the cluster would stop because a changed document lacks them or their instances.
 pub(in crate::core) fn running_and_removed(context: &Context, changed: &Cib) -> Ids {
-    let (mut removed, after) = (shapes(context.document.cib()), shapes(changed));
-    removed.retain(|id, shape| after.get(id) != Some(shape));
+    let after = shapes(changed);
+    let mut removed = reshaped(context.document.cib(), &after);
     for unsupported in context.unsupported() {
         removed.remove(unsupported.resource.as_str());
     }
     if removed.is_empty() {
         return Ids::new();
     }
-    let active_after = context.instances_of(&removed.keys().copied().collect(), changed);
+    let active_after = context.instances_of(&removed, changed);
     let misfits =
         active_after.iter().filter(|instance| after.get(base_name(&instance.name)).is_some_and(|shape| !shape.fits(instance)));
     let misfits: BTreeSet<&str> = misfits.map(|instance| base_name(&instance.name)).collect();
-    removed.retain(|id, _| !after.contains_key(id) || misfits.contains(id));
+    removed.retain(|id| !after.contains_key(id) || misfits.contains(id));
     // With maintenance or `stop-removed-resources=false`, the change wants them to go on running.
     for primitive in active_after.iter().filter(|primitive| is_left_alone(primitive)) {
         removed.remove(base_name(&primitive.name));
     }
-    let active = context.present_instances_of(&removed.keys().copied().collect());
+    let active = context.present_instances_of(&removed);
     let running =
         active.iter().filter(|primitive| stops_before_removal(&primitive.agent)).map(|primitive| base_name(&primitive.name));
-    running.chain(starting(context)).filter(|id| removed.contains_key(id)).map(str::to_owned).collect()
+    running.chain(starting(context)).filter(|id| removed.contains(id)).map(str::to_owned).collect()
 }
 
 /// The present document with some primitives told to stop. None if there are none.
@@ -336,16 +349,30 @@ impl Shape<'_> {
 }
 
 /// The shapes of all primitives, by their ids.
-fn shapes(cib: &Cib) -> BTreeMap<&str, Shape<'_>> {
-    let mut shapes = BTreeMap::new();
-    for top in cib.section("resources").into_iter().flat_map(ElementRef::children) {
-        let pairs = top.children_named("meta_attributes").flat_map(ElementRef::children);
-        let unique = pairs.filter(|pair| pair.attr("name") == Some("globally-unique")).filter_map(|pair| pair.attr("value"));
-        let shape = if matches!(top.name(), "clone" | "master") { Shape::Cloned(unique.collect()) } else { Shape::Single };
-        let primitives = top.descendants().filter(|element| element.name() == "primitive");
-        shapes.extend(primitives.filter_map(ElementRef::id).map(|id| (id, shape.clone())));
-    }
-    shapes
+fn shapes(cib: &Cib) -> FxHashMap<&str, Shape<'_>> {
+    all_shapes(cib).collect()
+}
+
+/// The primitives of a configuration that another one lacks, or has in another shape.
+fn reshaped<'c>(before: &'c Cib, after: &FxHashMap<&str, Shape<'_>>) -> BTreeSet<&'c str> {
+    all_shapes(before).filter(|(id, shape)| after.get(id) != Some(shape)).map(|(id, _)| id).collect()
+}
+
+fn all_shapes(cib: &Cib) -> impl Iterator<Item = (&str, Shape<'_>)> {
+    cib.section("resources").into_iter().flat_map(ElementRef::children).flat_map(|top| {
+        let shape = if matches!(top.name(), "clone" | "master") {
+            Shape::Cloned(pairs_named(top, "meta_attributes", "globally-unique").filter_map(|pair| pair.attr("value")).collect())
+        } else {
+            Shape::Single
+        };
+        primitives_in(top).filter_map(ElementRef::id).map(move |id| (id, shape.clone()))
+    })
+}
+
+/// The primitives in a resource, or the resource itself.
+pub(super) fn primitives_in(top: ElementRef<'_>) -> impl Iterator<Item = ElementRef<'_>> {
+    let elements = top.descendants().take(if top.name() == "primitive" { 1 } else { usize::MAX });
+    elements.filter(|element| element.name() == "primitive")
 }
 
 /// A failed stop makes a primitive unmanaged, too, though nobody has asked for that.
@@ -353,9 +380,19 @@ fn is_left_alone(primitive: &PrimitiveStatus) -> bool {
     !primitive.managed && !primitive.blocked
 }
 
-pub(in crate::core) fn configured_primitives(cib: &Cib) -> BTreeSet<&str> {
-    let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-    resources.filter(|element| element.name() == "primitive").filter_map(ElementRef::id).collect()
+pub(in crate::core) fn configured_primitives(cib: &Cib) -> FxHashSet<&str> {
+    cib.section("resources")
+        .into_iter()
+        .flat_map(ElementRef::children)
+        .flat_map(primitives_in)
+        .filter_map(ElementRef::id)
+        .collect()
+}
+
+/// The primitives of the present configuration that another one lacks.
+pub(in crate::core) fn missing_primitives<'c>(context: &'c Context, changed: &Cib) -> BTreeSet<&'c str> {
+    let kept = configured_primitives(changed);
+    all_shapes(context.document.cib()).map(|(id, _)| id).filter(|id| !kept.contains(id)).collect()
 }
 
 fn instances(context: &Context, primitives: &Ids) -> Vec<PrimitiveStatus> {

@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
+use rustc_hash::FxHashMap;
 
+use super::removal::primitives_in;
 use crate::core::StateChange;
 use crate::core::change::Forget;
 use crate::core::context::Context;
@@ -15,8 +17,8 @@ pub(super) type Agents = BTreeMap<String, [Option<String>; 3]>;
 
 /// If the agent of an inactive resource was replaced, for example after "not installed", its history is forgotten, and it
 /// is probed again.
-pub(super) fn forget_replaced_agents(context: &mut Context, before: &Agents) {
-    let replaced = with_replaced_agent(context, before);
+pub(super) fn forget_replaced_agents(context: &mut Context, changed: &Agents) {
+    let replaced = with_replaced_agent(context, changed);
     if replaced.is_empty() {
         return;
     }
@@ -29,29 +31,33 @@ pub(super) fn forget_replaced_agents(context: &mut Context, before: &Agents) {
 }
 
 /// Primitives with a new agent whose history comes from another one, with the nodes.
-fn with_replaced_agent(context: &Context, before: &Agents) -> BTreeSet<(String, String)> {
-    let mut changed = configured_agents(context.document.cib());
-    changed.retain(|primitive, agent| before.get(primitive) != Some(agent));
-    if changed.is_empty() {
-        return BTreeSet::new();
-    }
-    let replaced = context.document.histories().filter_map(|(node, history)| {
+fn with_replaced_agent(context: &Context, changed: &Agents) -> BTreeSet<(String, String)> {
+    let histories = context.document.histories_of(&changed.keys().map(String::as_str).collect());
+    let replaced = histories.filter_map(|(node, history)| {
         let primitive = base_name(history.id()?);
-        let is_replaced = *changed.get(primitive)? != names(history);
+        let is_replaced = changed.get(primitive)?.each_ref().map(Option::as_deref) != names(history);
         is_replaced.then(|| (primitive.to_owned(), node.to_owned()))
     });
     replaced.collect()
 }
 
-pub(super) fn configured_agents(cib: &Cib) -> Agents {
-    let resources = || cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-    let templates = resources().filter(|element| element.name() == "template");
-    let templates: BTreeMap<&str, ElementRef<'_>> = templates.filter_map(|at| Some((at.id()?, at))).collect();
-    let primitives = resources().filter(|element| element.name() == "primitive");
-    let template = |primitive: ElementRef<'_>| primitive.attr("template").and_then(|id| templates.get(id)).copied();
-    primitives.filter_map(|at| Some((at.id()?.into(), names(template(at).unwrap_or(at))))).collect()
+/// The primitives that a configuration adds, or gives another agent.
+pub(super) fn new_agents(before: &Cib, after: &Cib) -> Agents {
+    let known: FxHashMap<_, _> = configured_agents(before).collect();
+    let new = configured_agents(after).filter(|(id, agent)| known.get(id) != Some(agent));
+    new.map(|(id, agent)| (id.to_owned(), agent.map(|name| name.map(str::to_owned)))).collect()
 }
 
-fn names(element: ElementRef<'_>) -> [Option<String>; 3] {
-    ["class", "provider", "type"].map(|name| element.attr(name).map(String::from))
+fn configured_agents(cib: &Cib) -> impl Iterator<Item = (&str, [Option<&str>; 3])> {
+    let resources = || cib.section("resources").into_iter().flat_map(ElementRef::children);
+    let templates = resources().filter(|element| element.name() == "template");
+    let templates: BTreeMap<&str, ElementRef<'_>> = templates.filter_map(|at| Some((at.id()?, at))).collect();
+    resources().flat_map(primitives_in).filter_map(move |primitive| {
+        let template = primitive.attr("template").and_then(|id| templates.get(id)).copied();
+        Some((primitive.id()?, names(template.unwrap_or(primitive))))
+    })
+}
+
+fn names(element: ElementRef<'_>) -> [Option<&str>; 3] {
+    ["class", "provider", "type"].map(|name| element.attr(name))
 }

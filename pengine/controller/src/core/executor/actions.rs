@@ -21,9 +21,22 @@ use crate::core::shared::{ActionKey, SharedChange};
 use crate::core::status_change::StatusChange;
 use crate::core::{Operation, RecurringKey, StateChange, Work, base_name};
 
+/// How many commands are open before further ones wait for a tick, which is due at once. A command needs several times the memory of
+/// its step, and a large cluster begins with a probe for each resource on each node.
+const BATCH: usize = 1024;
+
 impl Executor {
-    /// Starts one step that may start. Returns whether there was one.
-    pub fn start_next_step(&mut self, context: &mut Context) -> bool {
+    /// When the next batch of steps starts, in milliseconds.
+    pub fn next_batch(&self, context: &Context) -> Option<u64> {
+        self.has_full_batch.then_some(context.now.monotonic_ms)
+    }
+
+    /// Starts one step that may start. Returns whether there was one. So many open commands don't count for the batch.
+    pub fn start_next_step(&mut self, context: &mut Context, earlier: usize) -> bool {
+        self.has_full_batch = context.commands.len() >= earlier + BATCH;
+        if self.has_full_batch {
+            return false;
+        }
         let Some(place) = self.transitions.start_action(context.commands.load()) else { return false };
         if let Some(step) = self.transitions.runner(place).and_then(|runner| runner.step(place.at)).cloned() {
             self.start_step(context, place, &step);

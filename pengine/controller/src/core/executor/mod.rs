@@ -45,6 +45,9 @@ pub(super) struct Executor {
     #[serde(skip)]
     has_no_demotions: bool,
     transitions: Transitions,
+    /// Steps may be waiting only because a batch is full.
+    #[serde(default)]
+    has_full_batch: bool,
     timer: DecisionTimer,
     backoff: Backoff,
     /// The transitions of earlier terms that still owe notifications.
@@ -96,6 +99,7 @@ impl Executor {
             manages_all: false,
             has_no_demotions: false,
             transitions: Transitions::new(transitions),
+            has_full_batch: false,
             timer: DecisionTimer::new(context.now),
             backoff: Backoff::default(),
             inherited: context.shared.notifications.transitions(),
@@ -121,6 +125,10 @@ impl Executor {
             ExecutorInput::SendInheritedNotifications => self.send_inherited_notifications(context),
             ExecutorInput::BeginTerm => self.begin_term(context),
         }
+    }
+
+    pub fn planner(&self) -> &Planner {
+        &self.planner
     }
 
     /// Whether it is known that no resource is unmanaged, in maintenance or blocked.

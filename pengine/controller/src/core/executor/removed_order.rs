@@ -12,7 +12,7 @@ use pengine::cib::ElementRef;
 use pengine::record::Entry;
 
 use super::independence::BusyResource;
-use crate::core::configurator::removal::configured_primitives;
+use crate::core::configurator::removal::{configured_primitives, missing_primitives};
 use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::{Document, SharedChange};
@@ -22,14 +22,14 @@ const TIMEOUT_MS: u32 = 600_000;
 
 /// Notes the order of stops, if the next configuration lacks a primitive that runs.
 pub(in crate::core) fn note_stop_order(context: &mut Context, next: &Cib) {
-    let (configured, kept) = (configured_primitives(context.document.cib()), configured_primitives(next));
-    if context.present_instances_of(&(&configured - &kept)).is_empty() {
+    if context.present_instances_of(&missing_primitives(context, next)).is_empty() {
         return;
     }
+    let configured = configured_primitives(context.document.cib());
     let active = context.active_in(context.document.cib());
     let active: BTreeSet<&str> = active.iter().map(|primitive| base_name(&primitive.name)).collect();
     // The present configuration lacks what an earlier change has removed, so keep the earlier order.
-    let earlier = context.shared.stop_order.iter().filter(|_| !active.is_subset(&configured));
+    let earlier = context.shared.stop_order.iter().filter(|_| active.iter().any(|id| !configured.contains(id)));
     let earlier: Vec<String> = earlier.filter(|id| active.contains(id.as_str())).cloned().collect();
     let mut known: BTreeSet<String> = earlier.iter().cloned().collect();
     let mut order = pengine::careful::stop_order(context.document.cib(), &context.engine_settings());
@@ -45,6 +45,9 @@ pub(super) fn in_order(
     noted: &[String],
     busy: &BTreeSet<BusyResource<'_>>,
 ) -> (Plan, Vec<Precedence>) {
+    if plan.steps.iter().all(|step| ended_by(step).is_none()) {
+        return (plan, Vec::new());
+    }
     let mut plan = after_running_stops(plan, document, busy);
     extend_timeouts(&mut plan, document);
     let orderings = stops_in_order(&plan, document, noted);
@@ -66,8 +69,8 @@ fn stops_in_order(plan: &Plan, document: &Document, noted: &[String]) -> Vec<Pre
     let actions = plan.steps.iter().enumerate();
     let ending = actions.filter_map(|(index, action)| Some((ended_by(action)?, index, action)));
     let configured = document.primitives();
-    let histories =
-        document.histories().filter_map(|(node, history)| Some((BusyResource { resource: history.id()?, node }, history)));
+    let histories = document.histories_of(&ending.clone().map(|(place, ..)| place.resource).collect());
+    let histories = histories.filter_map(|(node, history)| Some((BusyResource { resource: history.id()?, node }, history)));
     let starts: BTreeMap<_, _> = histories
         .filter(|(place, _)| !configured.have(place.resource))
         .map(|(place, history)| ((place.node, base_name(place.resource)), moment_of_start(history)))

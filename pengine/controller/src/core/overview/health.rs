@@ -14,7 +14,7 @@ use crate::core::members::changes::is_pending;
 use crate::core::members::restarts::awaited_daemons;
 use crate::core::status_change::node_states;
 use crate::core::{Caller, ClusterOption, acls_are_enabled, obstacles, unsupported};
-use crate::verdict::{Absence, Issue, IssueKind, Level, Remedy, TERMINATE, Verdict};
+use crate::verdict::{Absence, Issue, IssueKind, Level, Reading, Remedy, TERMINATE, Verdict};
 
 /// How the name of a private node attribute begins that says why an alert has failed there. The alert's id follows.
 pub const FAILED_ALERT: &str = "failed-alert-";
@@ -32,7 +32,12 @@ impl Overview<'_> {
     }
 
     pub(crate) fn verdict(&self) -> Verdict {
-        let mut verdict = self.verdict_on_document();
+        self.verdict_with(&self.reading())
+    }
+
+    /// The same for a caller that has read the document.
+    pub(crate) fn verdict_with(&self, reading: &Reading) -> Verdict {
+        let mut verdict = self.verdict_on_document(reading);
         self.add_node_issues(&mut verdict);
         self.add_repeated_actions(&mut verdict);
         let watchdogs = useless_watchdogs(self.context).into_iter().map(|watchdogs| {
@@ -57,15 +62,14 @@ impl Overview<'_> {
         Circumstances { is_careful: true, is_idle, fencing_fails: self.fencer.has_failures() }
     }
 
-    fn verdict_on_document(&self) -> Verdict {
-        let unsupported = self.context.unsupported();
-        let changed =
-            (!unsupported.is_empty()).then(|| unsupported::with_placeholders(unsupported, self.context.document.cib().clone()));
-        let mut verdict = Verdict::of(
-            changed.as_ref().unwrap_or(self.context.document.cib()),
-            &self.context.engine_settings(),
-            self.circumstances(),
-        );
+    fn verdict_on_document(&self, reading: &Reading) -> Verdict {
+        let (cib, settings, unsupported) =
+            (self.context.document.cib(), self.context.engine_settings(), self.context.unsupported());
+        let mut verdict = if unsupported.is_empty() {
+            Verdict::of_reading(cib, &settings, self.circumstances(), reading)
+        } else {
+            Verdict::of(&unsupported::with_placeholders(unsupported, cib.clone()), &settings, self.circumstances())
+        };
         let is_unsupported = |name: &str| unsupported.iter().any(|found| found.resource == name);
         let is_starting = self.executor.state(self.context) == TransitionState::Starting;
         let is_restarting = self.is_rediscovering() || !awaited_daemons(self.context).is_empty();

@@ -7,7 +7,7 @@ use pengine_control::{ClusterStatus, Failure, ResourceStatus};
 use super::Overview;
 use crate::core::command::Work;
 use crate::core::members::restarts::returned_daemons;
-use crate::verdict::{IssueKind, pending_word, status_of};
+use crate::verdict::{IssueKind, Reading, pending_word, status_of};
 
 impl Overview<'_> {
     pub(crate) fn status(&self) -> ClusterStatus {
@@ -18,8 +18,8 @@ impl Overview<'_> {
     }
 
     /// The state as the document has it.
-    pub(crate) fn recorded_status(&self) -> document::ClusterStatus {
-        Snapshot::read(self.context.document.cib(), &self.context.engine_settings()).with_all_failures().status()
+    pub(crate) fn reading(&self) -> Reading {
+        Reading::of(self.context.document.cib(), &self.context.engine_settings())
     }
 
     pub(crate) fn status_without_text(&self, read: &document::ClusterStatus) -> ClusterStatus {

@@ -5,6 +5,7 @@
 
 mod agent_needs;
 mod attributes;
+mod bystanders;
 mod change;
 mod clones;
 mod code;
@@ -49,6 +50,9 @@ use crate::model::Settings;
 use crate::read::constraints;
 use crate::schedule::Snapshot;
 
+pub(crate) use bystanders::Bystanders;
+#[doc(hidden)]
+pub use bystanders::changed_parts;
 #[doc(hidden)]
 pub use change::{check_change, ticket_typo};
 pub use code::Code;
@@ -101,6 +105,7 @@ pub(crate) fn untied_storage(cib: &Cib, cluster: &crate::model::Cluster, now: i6
 
 /// Runs all checks that need only the configuration.
 fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollector<'d> {
+    crate::base::passes::count(|passes| passes.checked_bytes += document.input_text().len());
     let mut collector = FindingCollector::new(document);
     if structure::refuses_depth(&mut collector) {
         return collector;

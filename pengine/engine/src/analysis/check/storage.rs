@@ -8,6 +8,7 @@ use super::constraint_view::ConstraintView;
 use crate::agent::{Need, has_need};
 use crate::model::{Cluster, ResourceId, Role, Task};
 
+const PROVIDED: [Need; 2] = [Need::DrbdDevices, Need::LockManager];
 const CLUSTER_FILE_SYSTEMS: [&str; 2] = ["gfs2", "ocfs2"];
 
 pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<'_>) {
@@ -37,7 +38,12 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<
 
 /// Whether [`check`] can find anything.
 pub(super) fn has_providers(cluster: &Cluster) -> bool {
-    [Need::DrbdDevices, Need::LockManager].into_iter().any(|need| !providers(cluster, need).is_empty())
+    PROVIDED.into_iter().any(|need| !providers(cluster, need).is_empty())
+}
+
+/// Whether resources with this agent have users that no constraint may name.
+pub(super) fn provides_storage(agent: &str) -> bool {
+    PROVIDED.into_iter().any(|need| has_need(agent, need))
 }
 
 fn primitives(cluster: &Cluster) -> impl Iterator<Item = ResourceId> {

@@ -28,7 +28,7 @@ pub use diagnosis::{
 };
 pub use diagnosis::{
     Chain, DeviceObstacle, Effect, Fact, NewConstraint, NodeDiagnosis, NodeEvent, Reach, Rule, Subject, Tool, ValueList, Wait,
-    chains, diagnose_node,
+    chains, diagnose_node, diagnose_with,
 };
 pub(crate) use diagnosis::{Doubt, Doubts, Observation, Spot, Troubles};
 #[cfg(feature = "check")]

@@ -1,15 +1,15 @@
 //! Finds the lowest preference that moves a resource to another node, by scheduling again.
 
-use std::cell::{OnceCell, RefCell};
+use std::cell::OnceCell;
 
 use rustc_hash::FxHashSet;
 
 use super::context::ExplainContext;
 use super::{Change, ChangeNote, Remedy, Unknown};
-use crate::analysis::careful::Policy;
+use crate::analysis::careful::{Policy, decide};
 use crate::cib::{Cib, Score};
 use crate::model::{NodeId, ResourceId, Settings};
-use crate::schedule::{Planner, Schedule};
+use crate::schedule::{Planner, Schedule, Trials};
 
 /// How many nodes are tried with a preference.
 const MAX_NODES: usize = 8;
@@ -21,6 +21,7 @@ impl ExplainContext<'_, '_> {
         resource: ResourceId,
         wanted: Option<&str>,
         remedies: &[Remedy],
+        planner: &Planner,
     ) -> Result<Option<ChangeNote>, Unknown> {
         let wanted = wanted.map(|node| self.node(node)).transpose()?;
         // A resource that is assigned to a node but can't start there counts as not placed.
@@ -30,7 +31,8 @@ impl ExplainContext<'_, '_> {
         let others = self.run.cluster.node_order.iter().copied().filter(|node| self.score(resource, *node).is_none());
         let nodes: Vec<NodeId> = self.ranked(resource).into_iter().chain(others).filter(is_target).collect();
         let settings = &Settings { keep_causes: false, ..self.run.settings.clone() };
-        let search = Preferences { cib: self.run.cib, settings, context: self, resource, nodes: &nodes, trials: OnceCell::new() };
+        let search =
+            Preferences { cib: self.run.cib, settings, context: self, resource, nodes: &nodes, planner, trials: OnceCell::new() };
         Ok(search.least_preference().or_else(|| self.change_towards(resource, &nodes, remedies)))
     }
 }
@@ -42,18 +44,26 @@ struct Preferences<'t, 's, 'c> {
     resource: ResourceId,
     /// The nodes that the resource may move to.
     nodes: &'t [NodeId],
-    /// The copy on which preferences are tried, and its planner. After the first one, each costs only a plan for what it concerns.
-    trials: OnceCell<RefCell<(Cib, Planner)>>,
+    planner: &'t Planner,
+    trials: OnceCell<Option<Trials<'t>>>,
 }
 
 impl Preferences<'_, '_, '_> {
     /// Tries a preference. `None` if it doesn't help.
-    fn outcome_of_preference(&self, change: Change) -> Option<ChangeNote> {
-        let (cib, planner) = &mut *self.trials.get_or_init(|| RefCell::new((self.cib.clone(), Planner::default()))).borrow_mut();
-        cib.take_configuration_of(self.cib);
-        change.apply(cib, &self.context.run.cluster);
-        let policy = Policy::of(cib);
-        planner.decide_under(policy, cib, self.settings, |changed| self.note(change, changed))
+    fn outcome_of_preference(&self, preferring: ResourceId, change: &Change) -> Option<ChangeNote> {
+        let (cluster, policy) = (&self.context.run.cluster, Policy::of(self.cib));
+        let names = [preferring, self.resource].map(|resource| cluster[cluster.outermost_of(resource)].xml_id.as_str());
+        let note_for_part = |part: &Schedule<'_>| {
+            (policy == Policy::Pacemaker || !part.may_need_precautions()).then(|| self.note(change.clone(), part))
+        };
+        let trials = self.trials.get_or_init(|| Trials::of(self.cib, self.settings, self.planner));
+        trials.as_ref().and_then(|trials| trials.plan(&names, |cib| change.apply(cib, cluster), note_for_part)).unwrap_or_else(
+            || {
+                let mut cib = self.cib.clone();
+                change.apply(&mut cib, cluster);
+                self.note(change.clone(), &decide(&cib, self.settings, policy))
+            },
+        )
     }
 
     /// None if the resource is on none of the wanted nodes in the plan for a change.
@@ -100,7 +110,8 @@ impl Preferences<'_, '_, '_> {
         let gap = context.assigned(preferring).map_or(0, score) - score(node);
         let prefer = |score: i32| {
             let (resource, node) = (context.resource_name(preferring), context.node_name(node));
-            let note = self.outcome_of_preference(Change::Prefer { resource, node, score: Score::new(score.into()) })?;
+            let note =
+                self.outcome_of_preference(preferring, &Change::Prefer { resource, node, score: Score::new(score.into()) })?;
             Some((score, note))
         };
         let guess = gap.saturating_add(1).clamp(1, most);

@@ -6,7 +6,7 @@ use crate::analysis::careful::{Policy, decide};
 use crate::cib::{Cib, Score};
 use crate::model::{Kind, NodeId, ResourceId, Role, SchedulerState, Settings};
 use crate::read::history::{CountedFailures, update_fail_count};
-use crate::schedule::Schedule;
+use crate::schedule::{Planner, Schedule};
 
 /// Why a resource runs where it does, and what happens to it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -103,7 +103,8 @@ pub fn explain(cib: &Cib, settings: &Settings, resource: &str, node: Option<&str
     let mut schedule = decide(cib, &settings, Policy::of(cib));
     let explanation = explain_schedule(&mut schedule, resource, node)?;
     let context = ExplainContext::of(&schedule);
-    Ok(Explanation { change: context.smallest_change(context.resource(resource)?, node, &[])?, ..explanation })
+    let change = context.smallest_change(context.resource(resource)?, node, &[], &Planner::default())?;
+    Ok(Explanation { change, ..explanation })
 }
 
 /// Explains a resource in a schedule that has recorded its causes. The smallest change is left out.

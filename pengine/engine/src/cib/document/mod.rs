@@ -1,5 +1,6 @@
 //! The type [`Cib`]: a parsed document and an index of its sections and ids.
 
+mod catalog;
 mod error;
 mod open_element;
 mod parts;
@@ -14,8 +15,9 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use super::storable::with_repaired_status;
 use super::upgrade::{Schema, upgrade};
-use super::write::write_comments;
-use super::{ElementId, ElementRef, FEATURE_SET, Tree, compare_versions, write_xml};
+use super::{ElementId, ElementRef, FEATURE_SET, Tree, compare_versions};
+use crate::base::passes;
+use catalog::HistoryCatalog;
 pub use error::CibError;
 use open_element::line_and_column;
 pub use time_zone::TIME_ZONE;
@@ -33,6 +35,7 @@ pub struct Cib {
     sections: Sections,
     /// Built on first use, because few documents refer to elements by id.
     ids: OnceLock<IdIndex>,
+    catalog: HistoryCatalog,
     /// The offset from UTC of the time that a user asks about, in seconds.
     pub(super) given_offset: Option<i64>,
 }
@@ -45,6 +48,7 @@ pub(crate) fn parse_document(text: &str) -> Result<Document<'_>, CibError> {
 
 /// Parses an XML text that has no document type declaration.
 pub(crate) fn parse_tree(text: String) -> Result<(Tree, ElementId), CibError> {
+    passes::count(|passes| passes.parsed_bytes += text.len());
     let (mut tree, root) = match Tree::from_ordinary_text(&text) {
         Some(read) => read,
         None => match parse_document(&text) {
@@ -77,7 +81,8 @@ pub(super) fn check_root(root: ElementRef<'_>) -> Result<Schema, CibError> {
 impl Cib {
     /// Makes this a copy of another CIB. The memory is used again, which is much faster than new memory.
     pub(crate) fn copy_from(&mut self, source: &Self) {
-        let Self { tree, root, notes, upgraded_from, sections, ids, given_offset } = source;
+        let Self { tree, root, notes, upgraded_from, sections, ids, catalog, given_offset } = source;
+        self.catalog.clone_from(catalog);
         self.given_offset = *given_offset;
         self.upgraded_from.clone_from(upgraded_from);
         self.tree.clone_from(tree);
@@ -109,7 +114,14 @@ impl Cib {
     /// Makes a CIB of a tree that has the newest schema.
     pub(crate) fn of_tree(tree: Tree, root: ElementId) -> Self {
         let sections = Sections::of(tree.get(root));
-        Self { tree, root, notes: Vec::new(), upgraded_from: None, sections, ids: OnceLock::new(), given_offset: None }
+        let (notes, ids, catalog) = Default::default();
+        Self { tree, root, notes, upgraded_from: None, sections, ids, catalog, given_offset: None }
+    }
+
+    /// The tree, and its root.
+    #[cfg(feature = "configure")]
+    pub(super) fn into_tree(self) -> (Tree, ElementId) {
+        (self.tree, self.root)
     }
 
     /// Returns the schema of the text that was parsed, if that was an older one.
@@ -124,7 +136,7 @@ impl Cib {
         self.tree.get(self.root)
     }
 
-    /// Returns the element with this id.
+    /// Returns the element with this id. An id of another document gives an unrelated element, or one without name and content.
     #[must_use]
     pub fn element(&self, id: ElementId) -> ElementRef<'_> {
         self.tree.get(id)
@@ -172,10 +184,7 @@ impl Cib {
     /// Writes the document as text, indented by two spaces per level (GRAPH-33, GRAPH-34). Comments are kept.
     #[must_use]
     pub fn to_xml(&self) -> String {
-        let mut text = String::new();
-        write_comments(&mut text, self.root().comments_before(), 0);
-        text.push_str(&write_xml(self.root()));
-        text
+        self.to_xml_without(|_| false)
     }
 }
 

@@ -4,6 +4,7 @@ use std::sync::OnceLock;
 
 use super::{Cib, Sections};
 use crate::cib::tree::Treatment;
+use crate::cib::write::{write_comments, write_without};
 use crate::cib::{ElementRef, Tree};
 
 impl Cib {
@@ -11,10 +12,18 @@ impl Cib {
     #[doc(hidden)]
     #[must_use]
     pub fn without(&self, is_left_out: impl Fn(ElementRef<'_>) -> bool) -> Self {
-        let mut tree = Tree::default();
-        let root = tree.add_copy_without(None, self.root(), is_left_out);
-        tree.copy_comments_before(self.root(), root);
+        let (tree, root) = Tree::copy_without(self.root(), is_left_out);
         Self::of_tree(tree, root).with_given_time_of(self)
+    }
+
+    /// The text of such a copy.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_xml_without(&self, is_left_out: impl Fn(ElementRef<'_>) -> bool) -> String {
+        let mut text = String::new();
+        write_comments(&mut text, self.root().comments_before(), 0);
+        write_without(&mut text, self.root(), &is_left_out);
+        text
     }
 
     /// Whether two documents are the same, apart from their status sections and some attributes of their roots.

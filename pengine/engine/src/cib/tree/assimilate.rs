@@ -79,11 +79,13 @@ impl Tree {
 
 impl ElementRef<'_> {
     /// Whether two elements would be written as the same text, with the comments before them.
-    pub(in crate::cib) fn is_same_as(self, other: ElementRef<'_>) -> bool {
+    pub(crate) fn is_same_as(self, other: ElementRef<'_>) -> bool {
         let has_same_head = |(own, other): (ElementRef<'_>, ElementRef<'_>)| {
+            let (links, other_links) = (own.data(), other.data());
             own.name() == other.name()
-                && own.attributes().eq(other.attributes())
-                && own.children().count() == other.children().count()
+                && own.attributes_by_bytes().eq(other.attributes_by_bytes())
+                && links.first_child.is_some() == other_links.first_child.is_some()
+                && (own.id == self.id || links.next_sibling.is_some() == other_links.next_sibling.is_some())
                 && own.comments_before().eq(other.comments_before())
                 && own.comments_at_end().eq(other.comments_at_end())
         };

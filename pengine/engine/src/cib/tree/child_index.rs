@@ -21,7 +21,7 @@ impl Tree {
     #[doc(hidden)]
     pub fn find_child(&mut self, parent: ElementId, name: &str, id: &str) -> Option<ElementId> {
         let mut index = self.child_indexes.remove(&parent).unwrap_or_default();
-        let first_new = index.last.map_or(self.elements[parent].first_child, |last| self.elements[last].next_sibling);
+        let first_new = index.last.map_or(self.get(parent).data().first_child, |last| self.elements[last].next_sibling);
         for child in self.siblings_from(first_new) {
             index.last = Some(child.id);
             if let Some(id) = child.id() {

@@ -1,7 +1,7 @@
 //! The methods of [`ElementRef`], which read elements.
 
 use super::attribute::Attribute;
-use super::{Element, ElementId, ElementRef, Tree};
+use super::{Element, ElementId, ElementRef, NO_ELEMENT, Tree};
 
 impl std::fmt::Debug for ElementRef<'_> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -22,17 +22,19 @@ impl<'t> ElementRef<'t> {
         self.tree
     }
 
+    #[inline]
     pub(super) fn data(self) -> &'t Element {
-        &self.tree.elements[self.id]
+        self.tree.elements.get(self.id).unwrap_or(&NO_ELEMENT)
     }
 
-    fn list(self) -> &'t [Attribute] {
+    pub(super) fn list(self) -> &'t [Attribute] {
         let range = &self.data().attributes;
         self.tree.attributes.get(range.start as usize..range.end as usize).unwrap_or_default()
     }
 
     /// Returns the name of the element.
     #[must_use]
+    #[inline]
     pub fn name(self) -> &'t str {
         self.tree.names.read(self.data().name)
     }
@@ -109,6 +111,7 @@ impl<'t> ElementRef<'t> {
     }
 
     /// Returns the next element in document order, if it is below `top`.
+    #[inline]
     fn next_below(self, top: ElementId) -> Option<ElementRef<'t>> {
         let mut next = self.data().first_child;
         let mut at = self.id;

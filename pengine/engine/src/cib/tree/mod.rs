@@ -9,6 +9,7 @@ mod child_index;
 mod comments;
 mod element_ref;
 mod from_document;
+mod marks;
 mod names;
 mod ordinary;
 mod watch;
@@ -18,10 +19,13 @@ use std::ops::Range;
 use rustc_hash::FxHashMap;
 
 use crate::base::arena::{Arena, Id};
+use crate::base::passes;
 pub(in crate::cib) use assimilate::Treatment;
 use attribute::Attribute;
 use child_index::ChildIndex;
 use comments::CommentPlace;
+pub(in crate::cib) use marks::Mark;
+use marks::Marks;
 use names::{NameId, Names};
 use watch::Journal;
 pub(crate) use watch::{Change, Watch};
@@ -46,7 +50,19 @@ pub struct Element {
     position: u32,
 }
 
-/// An owned XML tree.
+/// What an id stands for that is beyond the elements of a tree.
+static NO_ELEMENT: Element = Element {
+    name: NameId::NONE,
+    attributes: 0..0,
+    parent: None,
+    first_child: None,
+    last_child: None,
+    previous_sibling: None,
+    next_sibling: None,
+    position: u32::MAX,
+};
+
+/// An owned XML tree. An id is valid only for its own tree and the clones of that. No method panics for another one.
 #[derive(Debug, Default)]
 pub struct Tree {
     /// The buffer with all values and comments.
@@ -62,6 +78,7 @@ pub struct Tree {
     /// Whether each element, or something directly in it, has changed since [`Tree::watch`]. Empty if nobody wants to know.
     changed: Vec<bool>,
     journal: Option<Journal>,
+    marks: Marks,
     /// The indexes that searches have built, by parent. A copy of the tree builds its own.
     child_indexes: FxHashMap<ElementId, ChildIndex>,
 }
@@ -85,6 +102,7 @@ impl Clone for Tree {
             comments,
             changed,
             journal,
+            marks,
             child_indexes: _,
         } = source;
         self.text.clone_from(text);
@@ -96,6 +114,7 @@ impl Clone for Tree {
         self.comments.clone_from(comments);
         self.changed.clone_from(changed);
         self.journal.clone_from(journal);
+        self.marks.clone_from(marks);
         self.child_indexes.clear();
     }
 }
@@ -118,6 +137,10 @@ impl Tree {
     /// Adds an attribute behind all others.
     fn push_attribute(&mut self, name: &str, value: &str) {
         let name = self.names.store(name);
+        self.push_known_attribute(name, value);
+    }
+
+    fn push_known_attribute(&mut self, name: NameId, value: &str) {
         if self.last_values.len() <= name.index() {
             self.last_values.resize(name.index() + 1, 0..0);
         }
@@ -134,17 +157,8 @@ impl Tree {
     }
 
     fn new_element(&mut self, name: NameId, parent: Option<ElementId>) -> ElementId {
-        let id = self.elements.alloc(Element {
-            name,
-            attributes: 0..0,
-            parent: None,
-            first_child: None,
-            last_child: None,
-            previous_sibling: None,
-            next_sibling: None,
-            position: u32::MAX,
-        });
-        if let Some(parent) = parent {
+        let id = self.elements.alloc(Element { name, ..NO_ELEMENT.clone() });
+        if let Some(parent) = parent.filter(|parent| parent.index() < id.index()) {
             self.append(parent, id);
         }
         id
@@ -173,7 +187,17 @@ impl Tree {
         self.elements.len()
     }
 
-    /// Returns the element with this id.
+    /// Whether an id can be one of this tree.
+    fn has(&self, id: ElementId) -> bool {
+        id.index() < self.elements.len()
+    }
+
+    /// Whether both ids are of this tree, and the first element can move to the place of the second without getting into itself.
+    fn can_move(&self, id: ElementId, place: ElementId) -> bool {
+        self.has(id) && self.has(place) && self.get(place).ancestry().all(|above| above.id != id)
+    }
+
+    /// Returns the element with this id. An id of another tree gives an unrelated element, or one without name and content.
     #[must_use]
     pub fn get(&self, id: ElementId) -> ElementRef<'_> {
         ElementRef { tree: self, id }
@@ -218,13 +242,15 @@ impl Tree {
 
     /// Moves an element with its content behind the last child of `parent`.
     pub fn move_to(&mut self, id: ElementId, parent: ElementId) {
-        self.remove(id);
-        self.append(parent, id);
+        if self.can_move(id, parent) {
+            self.remove(id);
+            self.append(parent, id);
+        }
     }
 
     /// Moves an element with its content to the place before `next`.
     pub fn move_before(&mut self, id: ElementId, next: ElementId) {
-        let Some(parent) = self.elements[next].parent.filter(|_| id != next) else { return };
+        let Some(parent) = self.get(next).data().parent.filter(|_| self.can_move(id, next)) else { return };
         self.remove(id);
         self.mark_edited(parent);
         self.child_indexes.remove(&parent);
@@ -252,14 +278,14 @@ impl Tree {
 
     fn find_attribute(&self, id: ElementId, name: &str) -> Option<usize> {
         let name = self.names.find(name)?;
-        let range = self.elements[id].attributes.clone();
+        let range = self.get(id).data().attributes.clone();
         (range.start as usize..range.end as usize).find(|&at| self.has_name(self.attributes[at], name))
     }
 
     /// Sets an attribute. A new attribute comes last.
     pub fn set(&mut self, id: ElementId, name: &str, value: &str) {
         let known = self.find_attribute(id, name);
-        if known.is_some_and(|at| self.read(&self.parts(self.attributes[at]).1) == value) {
+        if !self.has(id) || known.is_some_and(|at| self.read(&self.parts(self.attributes[at]).1) == value) {
             return;
         }
         self.mark_edited(id);
@@ -310,13 +336,16 @@ impl Tree {
 
     /// Changes the name of an element.
     pub fn rename(&mut self, id: ElementId, name: &str) {
-        self.mark_edited(id);
-        self.elements[id].name = self.names.store(name);
+        if self.has(id) {
+            self.mark_edited(id);
+            self.elements[id].name = self.names.store(name);
+        }
     }
 
     /// Removes an element with its content from its parent.
     pub fn remove(&mut self, id: ElementId) {
-        let Some(parent) = self.elements[id].parent.take() else { return };
+        let Some(parent) = self.get(id).data().parent else { return };
+        self.elements[id].parent = None;
         self.mark_changed(parent, Change::Removed { element: id, parent });
         self.unindex_child(id, parent);
         let removed = &mut self.elements[id];
@@ -333,42 +362,76 @@ impl Tree {
 
     /// Copies an element with its content from another tree behind the last child of `parent`, or as a new root.
     pub fn add_copy(&mut self, parent: Option<ElementId>, source: ElementRef<'_>) -> ElementId {
-        self.add_copy_without(parent, source, |_| false)
+        let top = self.copy_one(parent, source);
+        self.copy_content(top, source, |_| false, Self::copy_one);
+        top
     }
 
-    /// The same without some of the elements in it.
-    pub(in crate::cib) fn add_copy_without(
-        &mut self,
-        parent: Option<ElementId>,
+    /// A new tree with a copy of an element, without some of the elements in it.
+    pub(in crate::cib) fn copy_without(
         source: ElementRef<'_>,
         is_left_out: impl Fn(ElementRef<'_>) -> bool,
-    ) -> ElementId {
-        let top = self.copy_one(parent, source);
-        let mut open: Vec<(ElementRef<'_>, ElementId)> = vec![(source, top)];
+    ) -> (Self, ElementId) {
+        let mut tree = Self { names: source.tree.names.clone(), ..Self::default() };
+        let root = tree.copy_one_with_same_names(None, source);
+        tree.copy_content(root, source, is_left_out, Self::copy_one_with_same_names);
+        tree.copy_comments_before(source, root);
+        passes::count(|passes| passes.copied_elements += tree.len());
+        (tree, root)
+    }
+
+    fn copy_content(
+        &mut self,
+        top: ElementId,
+        source: ElementRef<'_>,
+        is_left_out: impl Fn(ElementRef<'_>) -> bool,
+        copy_one: impl Fn(&mut Self, Option<ElementId>, ElementRef<'_>) -> ElementId,
+    ) {
+        let has_comments = !source.tree.comments.is_empty();
+        let mut open = vec![(source, top)];
         while let Some((from, to)) = open.pop() {
             for child in from.children().filter(|&child| !is_left_out(child)) {
-                let copy = self.copy_one(Some(to), child);
-                self.copy_comments_before(child, copy);
+                let copy = copy_one(self, Some(to), child);
+                if has_comments {
+                    self.copy_comments_before(child, copy);
+                }
                 open.push((child, copy));
             }
-            self.copy_inner_comments(from, to);
+            if has_comments {
+                self.copy_inner_comments(from, to);
+            }
         }
-        top
+    }
+
+    /// Like [`Tree::copy_one`], from a tree whose names have the same numbers.
+    fn copy_one_with_same_names(&mut self, parent: Option<ElementId>, source: ElementRef<'_>) -> ElementId {
+        let id = self.new_element(source.data().name, parent);
+        let start = self.attributes.len();
+        for &attribute in source.list() {
+            let (name, value) = source.tree.parts(attribute);
+            self.push_known_attribute(name, source.tree.read(&value));
+        }
+        let copy = &mut self.elements[id];
+        (copy.position, copy.attributes) = (source.data().position, index(start)..index(self.attributes.len()));
+        id
     }
 
     /// Copies an element of this tree with its content behind the last child of `parent`.
     pub fn duplicate(&mut self, id: ElementId, parent: ElementId) -> ElementId {
         let top = self.duplicate_as_root(id);
-        self.append(parent, top);
+        self.move_to(top, parent);
         top
     }
 
     /// Copies an element of this tree with its content. The copy has no parent yet.
     pub(in crate::cib) fn duplicate_as_root(&mut self, id: ElementId) -> ElementId {
+        if !self.has(id) {
+            return self.add_root("");
+        }
         let top = self.duplicate_one(id, None);
         let mut open = vec![(id, top)];
         while let Some((from, to)) = open.pop() {
-            let mut next = self.elements[from].first_child;
+            let mut next = self.get(from).data().first_child;
             while let Some(child) = next {
                 let copy = self.duplicate_one(child, Some(to));
                 open.push((child, copy));
@@ -379,7 +442,7 @@ impl Tree {
     }
 
     fn duplicate_one(&mut self, id: ElementId, parent: Option<ElementId>) -> ElementId {
-        let Element { name, attributes, position, .. } = self.elements[id].clone();
+        let Element { name, attributes, position, .. } = self.get(id).data().clone();
         let copy = self.new_element(name, parent);
         self.elements[copy].position = position;
         let start = self.attributes.len();
@@ -460,6 +523,26 @@ mod tests {
         let attributes: Vec<_> = tree.get(root).attributes().collect();
         assert_eq!(attributes, [("b", "two"), ("C", "3"), ("d", "4")]);
         assert_eq!(tree.get(root).child("x").and_then(|x| x.attr("y")), Some("1"));
+    }
+
+    #[test]
+    fn an_id_of_another_tree_does_nothing() {
+        let (other, top) = tree("<r><a/><b/><c/><d/><e/><f/><g/><h/></r>");
+        let foreign = other.get(top).child("h").unwrap().element_id();
+        let (mut tree, root) = tree("<r><a x='1'/></r>");
+        let (element, own) = (tree.get(foreign), tree.get(root).child("a").unwrap().element_id());
+        assert_eq!((element.name(), element.attr("x"), element.descendants().count()), ("", None, 1));
+        tree.set(foreign, "x", "2");
+        tree.unset(foreign, "x");
+        tree.rename(foreign, "b");
+        tree.remove(foreign);
+        tree.add_child(foreign, "b");
+        tree.duplicate(own, foreign);
+        for (id, place) in [(foreign, own), (own, foreign), (root, own)] {
+            tree.move_to(id, place);
+            tree.move_before(id, place);
+        }
+        assert_eq!(crate::cib::write_xml(tree.get(root)), "<r>\n  <a x=\"1\"/>\n</r>\n");
     }
 
     #[test]

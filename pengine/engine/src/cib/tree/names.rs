@@ -32,6 +32,9 @@ pub(super) struct Names {
 }
 
 impl NameId {
+    /// No tree has this name.
+    pub const NONE: Self = Self(EMPTY);
+
     pub fn new(number: u16) -> Self {
         Self(number.into())
     }

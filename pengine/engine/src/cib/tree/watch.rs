@@ -57,6 +57,11 @@ impl Tree {
         Some(journal.changes)
     }
 
+    /// The same changes, without moving on.
+    pub(crate) fn changes_since(&self, since: &Watch) -> Option<&[Change]> {
+        Some(&self.journal.as_ref().filter(|journal| Arc::ptr_eq(&journal.since.0, &since.0))?.changes)
+    }
+
     /// Records [`Change::Edited`].
     pub(super) fn mark_edited(&mut self, id: ElementId) {
         self.mark_changed(id, Change::Edited(id));
@@ -64,6 +69,7 @@ impl Tree {
 
     /// Records a change of an element or of its list of children.
     pub(super) fn mark_changed(&mut self, id: ElementId, change: Change) {
+        self.unmark(id);
         let Some(journal) = &mut self.journal else { return };
         if id.index() < journal.elements && journal.changes.last() != Some(&change) {
             journal.changes.push(change);

@@ -13,6 +13,7 @@ pub mod expiry;
 pub mod fail_count;
 pub mod failure_attributes;
 pub mod index;
+pub mod known;
 pub mod matching;
 pub mod migration;
 pub mod order;

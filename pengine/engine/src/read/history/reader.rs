@@ -1,6 +1,7 @@
 //! Reads the history of one resource on one node (HIST section 2).
 
 use crate::actions::ensure_action;
+use crate::base::passes;
 use crate::cib::{ElementRef, Score, ms_to_seconds, parse_integer};
 use crate::model::{
     ActionKey, AllowedNode, Cause, FailedOperation, HistoryIndex, KnownHistory, Node, NodeId, NodeTable, OnFail, Resource,
@@ -9,6 +10,7 @@ use crate::model::{
 use crate::read::history::apply::make_stops_optional;
 use crate::read::history::entry::HistoryEntry;
 use crate::read::history::index::index;
+use crate::read::history::known::known_history;
 use crate::read::history::matching;
 use crate::read::history::order::{ActiveSpan, sorted_entries};
 use crate::read::history::quiet_probe::is_quiet_probe;
@@ -27,7 +29,8 @@ pub(super) struct HistoryReader<'r, 'c> {
 
 /// Reads an `lrm_resource`. Returns the resource that it belongs to (HIST-11, HIST-12).
 pub(super) fn read_resource<'c>(run: &mut SchedulerState<'c>, node: NodeId, history: ElementRef<'c>) -> Option<ResourceId> {
-    if let Some(known) = run.known_histories.and_then(|known| known.get(history))
+    passes::count(|passes| passes.read_histories += 1);
+    if let Some(known) = known_history(run, node, history)
         && let Some(id) = read_known(run, node, history, known)
     {
         return Some(id);

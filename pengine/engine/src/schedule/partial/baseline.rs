@@ -190,7 +190,7 @@ impl Baseline {
         turns.for_each(|(number, turn)| self.turns.replace(number, turn));
         self.unsettled = unsettled(schedule).map(component).collect();
         self.pairing.extend(pairing(cluster).map(component));
-        self.unmanaged.extend(cluster.resources.ids().filter(|&id| !cluster[id].managed).map(component));
+        self.unmanaged.extend(cluster.resources.ids().filter(|&id| cluster[id].may_hold_up_stops()).map(component));
         for (id, node) in schedule.places() {
             self.places.entry(component(id)).or_default().push((cluster[id].id.as_str().into(), node));
         }

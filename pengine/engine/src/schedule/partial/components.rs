@@ -183,3 +183,18 @@ impl<'c> Links<'c> {
         }
     }
 }
+
+/// The resources, constraints and tags whose components have none of these names, and no piece that has to stay.
+#[cfg(feature = "check")]
+pub(crate) fn pieces_apart_from<'c>(
+    cib: &'c Cib,
+    names: &[&str],
+    has_to_stay: impl Fn(ElementRef<'c>) -> bool,
+) -> Option<Vec<ElementRef<'c>>> {
+    let components = Components::of(cib)?;
+    let pieces = || components.elements.iter().map(|&(piece, component)| (cib.element(piece), component));
+    let staying = pieces().filter(|&(piece, _)| has_to_stay(piece)).map(|(_, component)| component);
+    let kept: ComponentSet =
+        names.iter().map(|name| components.of_name(name)).chain(staying).chain([ComponentId::COMMON]).collect();
+    Some(pieces().filter(|(_, component)| !kept.contains(component)).map(|(piece, _)| piece).collect())
+}

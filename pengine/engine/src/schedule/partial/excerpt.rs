@@ -1,5 +1,7 @@
 //! A CIB with only some components of a cluster.
 
+use std::collections::BTreeSet;
+
 use rustc_hash::FxHashMap;
 
 use super::components::ComponentSet;
@@ -38,6 +40,20 @@ impl Surroundings {
         run.load_trace = Some(LoadTrace::beside(self.other_loads.clone()));
         run.capacity_trace = self.other_users.clone().map(CapacityTrace::beside);
         Snapshot::read_status(run)
+    }
+}
+
+impl Cib {
+    /// A copy without constraints that has only these resources, with their histories. Of a group or clone, all parts must be named.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_only(&self, resources: &BTreeSet<&str>) -> Self {
+        let is_kept = |top: &ElementRef<'_>| top.name() == "template" || top.id().is_some_and(|id| resources.contains(id));
+        let definitions = self.resources().into_iter().flat_map(ElementRef::children).filter(is_kept);
+        let states = self.root().children_named("status").flat_map(ElementRef::children);
+        let sets = states.flat_map(|state| state.children_named("transient_attributes")).flat_map(ElementRef::children);
+        let pieces = definitions.chain(sets.flat_map(ElementRef::children)).chain(self.histories_of(resources));
+        copy_with(self, pieces.map(ElementRef::element_id))
     }
 }
 

@@ -26,4 +26,6 @@ mod turns;
 
 pub(crate) use baseline::{Baseline, Missing, TRIES};
 pub(crate) use components::ComponentSet;
+#[cfg(feature = "check")]
+pub(crate) use components::pieces_apart_from;
 pub(crate) use excerpt::{Excerpt, Surroundings};

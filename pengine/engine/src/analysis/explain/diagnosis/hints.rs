@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashSet;
 
-use crate::analysis::check::{Code, Finding, check};
+use crate::analysis::check::{Bystanders, Code, Finding, check};
 use crate::cib::{Cib, ElementRef};
 use crate::model::{ResourceId, Settings};
 
@@ -20,13 +20,13 @@ pub(crate) fn hints_about(cib: &Cib, settings: &Settings, name: &str) -> Vec<Hin
 pub(super) fn about(cib: &Cib, now: i64, context: &ExplainContext<'_, '_>, resource: ResourceId) -> Vec<Hint> {
     let ids = related_ids(cib, context, resource);
     let name = context.run[resource].xml_id.as_str();
-    // The check looks only at the configuration, and the status is the largest part of most documents.
-    let mut configuration = cib.clone();
-    if let Some(status) = configuration.section("status").map(ElementRef::element_id) {
-        configuration.tree_mut().remove(status);
-    }
     let is_device = context.run[resource].fencing_device;
-    let findings = check(&configuration.to_xml(), now).map(|findings| findings.findings).unwrap_or_default();
+    let findings_in = |text: String| check(&text, now).map(|findings| findings.findings).unwrap_or_default();
+    let top = &context.run[context.run.cluster.outermost_of(resource)].xml_id;
+    let in_part = Bystanders::of(cib, &[top]).map(|bystanders| findings_in(bystanders.text_without(cib)));
+    // What a misspelt reference means is a guess among all resources.
+    let in_part = in_part.filter(|findings| findings.iter().all(|finding| finding.code != Code::DanglingReference));
+    let findings = in_part.unwrap_or_else(|| findings_in(cib.to_xml_without(|element| element.name() == "status")));
     let related = findings
         .into_iter()
         .filter(|finding| is_about(finding, &ids, name) || (is_device && finding.code == Code::MutualFencing));

@@ -47,6 +47,7 @@ use super::{Explanation, Unknown};
 use crate::analysis::careful::{Policy, decide};
 use crate::cib::Cib;
 use crate::model::Settings;
+use crate::schedule::Planner;
 
 /// The explanation of a resource, with a short answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -94,6 +95,22 @@ pub struct Diagnosis {
 ///
 /// If there is no such resource or node.
 pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&str>) -> Result<Diagnosis, Unknown> {
+    diagnose_with(&Planner::default(), cib, settings, resource, node)
+}
+
+/// The same, but faster if a planner has planned for this CIB.
+///
+/// # Errors
+///
+/// Those of [`diagnose`].
+#[doc(hidden)]
+pub fn diagnose_with(
+    planner: &Planner,
+    cib: &Cib,
+    settings: &Settings,
+    resource: &str,
+    node: Option<&str>,
+) -> Result<Diagnosis, Unknown> {
     let settings = with_causes(settings);
     let mut schedule = decide(cib, &settings, Policy::of(cib));
     let mut explanation = explain_schedule(&mut schedule, resource, node)?;
@@ -110,7 +127,7 @@ pub fn diagnose(cib: &Cib, settings: &Settings, resource: &str, node: Option<&st
         let is_override = |step: &Measure| matches!(step, Measure::SetPromotionScore { .. } | Measure::SetTransient { .. });
         remedies.retain(|remedy| !remedy.measure.steps().iter().any(is_override));
     }
-    explanation.change = if is_held { None } else { context.smallest_change(asked, node, &remedies)? };
+    explanation.change = if is_held { None } else { context.smallest_change(asked, node, &remedies, planner)? };
     let answer = answer.map(|answer| Answer { remedies: remedies.clone(), ..answer });
     let (companions, later) = (context.companions(asked), context.later_actions(asked));
     #[cfg(feature = "check")]
