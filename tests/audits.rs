@@ -1,6 +1,8 @@
 //! Compares audits of fixtures with their files, and audits every fixture.
 //!
 //! The file `audit.txt` of a fixture has the output of `pengine audit --depth 2 --all`. Each file is a test with the name `audits::FIXTURE/audit.txt`.
+// The deprecated `AuditReport::is_sound` has to keep working.
+#![allow(deprecated)]
 
 use std::fs;
 

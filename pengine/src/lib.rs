@@ -1,51 +1,57 @@
 //! A policy engine for high-availability clusters. It decides which actions a cluster needs, in which order, and explains why.
 //!
-//! To keep services running in a program of your own, describe them with `config`, and run them with `controller`.
+//! The library reads no clock, no files and no environment variables, and starts no threads. The same input gives the same result, byte
+//! for byte, on every machine. No input makes it panic. Its plans are those of the scheduler of Pacemaker 3.0.2.
 //!
-//! To plan, the input is a [`Cib`]: one XML document with the configuration and the state of the cluster. [`schedule`] returns a [`Schedule`]. It
-//! holds the transition: a graph of actions that start, stop, promote and migrate resources, and fence nodes. The decisions are those of
-//! the scheduler of Pacemaker 3.0.2, as its documentation and recorded results show them.
+//! # Keep services running
 //!
-//! The library reads no clock, no files and no environment variables. The same document and the same [`Settings`] give the same result,
-//! byte for byte, on every machine. No document makes the library panic. A document that can't be read is an error ([`CibError`]). A
-//! mistake in the configuration is a [`Diagnostic`], and scheduling continues.
+//! Describe the cluster, tell a controller what happens, and do the jobs that it gives you:
 //!
 //! ```
-//! use pengine::{Cib, Settings, schedule};
+//! # #[cfg(feature = "controller")] {
+//! use pengine::config::{Config, Fencing, Resource};
+//! use pengine::controller::{Controller, Event, Outcome, Time, Work};
 //!
-//! let cib = Cib::parse(
-//!     r#"<cib validate-with="pacemaker-4.0" crm_feature_set="3.20.5" have-quorum="1" dc-uuid="1">
-//!          <configuration>
-//!            <crm_config>
-//!              <cluster_property_set id="options">
-//!                <nvpair id="no-fencing" name="fencing-enabled" value="false"/>
-//!              </cluster_property_set>
-//!            </crm_config>
-//!            <nodes><node id="1" uname="alice"/><node id="2" uname="bob"/></nodes>
-//!            <resources><primitive id="web" class="ocf" provider="heartbeat" type="apache"/></resources>
-//!            <constraints><rsc_location id="home" rsc="web" node="bob" score="100"/></constraints>
-//!          </configuration>
-//!          <status>
-//!            <node_state id="1" uname="alice" in_ccm="true" crmd="online" join="member" expected="member"/>
-//!            <node_state id="2" uname="bob" in_ccm="true" crmd="online" join="member" expected="member"/>
-//!          </status>
-//!        </cib>"#,
-//! )?;
-//! let settings = Settings { now: 1_700_000_000, ..Settings::default() };
-//! let transition = schedule(&cib, &settings).transition();
+//! let config = Config::builder().nodes(["a", "b"]).fencing(Fencing::ByCaller).resource(Resource::new("vm")).build()?;
+//! let now = Time::from_secs(1_700_000_000);
+//! let mut cluster = Controller::new(&config, now)?;
+//! cluster.handle(now, Event::members(["a", "b"], true))?;
 //!
-//! // First a probe on each node checks that the resource isn't running. Then it starts on its preferred node.
-//! let keys = transition.synapses.iter().filter_map(|synapse| {
-//!     Some((synapse.action.attribute("operation_key")?, synapse.action.attribute("on_node")?))
-//! });
-//! assert_eq!(
-//!     keys.collect::<Vec<_>>(),
-//!     [("web_start_0", "bob"), ("web_monitor_0", "bob"), ("web_monitor_0", "alice")]
-//! );
-//! # Ok::<(), pengine::CibError>(())
+//! while let Some(job) = cluster.poll_job() {
+//!     let outcome = match job.work() {
+//!         Work::Monitor { .. } => Outcome::Stopped,
+//!         Work::Start { .. } => Outcome::Done,
+//!         other => Outcome::failed(format!("I can't {other}")),
+//!     };
+//!     cluster.finish(now, job.id(), outcome)?;
+//! }
+//! assert_eq!(cluster.status().running_on("vm"), ["a"]);
+//! # }
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! If the document doesn't hold the membership of the nodes, pass it in [`Settings::membership`].
+//! Read [the guide](guide::embedding) next, and above all [what you must guarantee](guide::embedding#what-you-must-guarantee): the
+//! controller can prevent a split brain only with your help.
+//!
+//! # The core
+//!
+//! Most programs need only these. The other modules have the details of their results, and serve tools that work with Pacemaker's files.
+//!
+//! | To | Use |
+//! |---|---|
+//! | describe a cluster, and read its settings | [`config::Config`] |
+//! | run it | [`controller::Controller`], with [`Event`](controller::Event), [`Job`](controller::Job) and [`Outcome`](controller::Outcome) |
+//! | change it, or try a change first | [`controller::Change`], [`controller::Preview`] |
+//! | watch it | [`controller::Status`], [`controller::Notice`] |
+//! | ask it why | [`explain`](controller::Controller::explain), [`why_not`](controller::Controller::why_not) and [`audit`](controller::Controller::audit) of the controller |
+//! | [plan without a controller](guide::planning) | [`schedule`] for a [`Cib`], which is Pacemaker's document with the configuration and the state |
+//! | ask the same about a `Cib` | [`explain::diagnose`], [`why_not::Question`], [`audit::audit`], [`check::check`] |
+//!
+//! # Features
+//!
+//! An embedder usually wants `default-features = false, features = ["controller"]`, because the default includes the program `pengine`.
+//! Without any feature, the library plans, explains and audits. The guide [lists all features](guide::embedding#features).
+#![cfg_attr(docsrs, feature(doc_cfg))]
 #![forbid(unsafe_code)]
 
 #[cfg(feature = "configure")]
@@ -54,11 +60,13 @@ pub use pengine_convert as convert;
 #[cfg(feature = "check")]
 #[doc(inline)]
 pub use pengine_engine::check;
+#[doc(hidden)]
+pub use pengine_engine::petgraph;
 #[doc(inline)]
 pub use pengine_engine::{
     Cib, CibError, Diagnostic, FenceDevice, Limits, NodeMembership, NodeState, Placement, Planned, Planner, Problem, Schedule,
-    Settings, Severity, Snapshot, agent, audit, cib, comparison, explain, interruption, petgraph, record, report, schedule,
-    simulate, transition,
+    Settings, Severity, Snapshot, agent, audit, cib, comparison, explain, interruption, record, report, schedule, simulate,
+    transition,
 };
 #[cfg(feature = "configure")]
 #[doc(inline)]
@@ -69,8 +77,8 @@ pub use pengine_engine::{config, crm_language, history};
 pub mod controller {
     #[doc(inline)]
     pub use pengine_controller::{
-        Change, Controller, Error, Event, Instance, Job, JobId, NodeStatus, Notice, Outcome, Preview, Problem, ResourceStatus,
-        Status, Time,
+        Capacity, Change, Controller, Error, ErrorKind, Event, Instance, Job, JobId, NodeStatus, Notice, Outcome, Overcommitment,
+        Preview, Problem, ProblemKind, ResourceStatus, Status, Time,
     };
     #[doc(no_inline)]
     pub use pengine_engine::transition::Work;
@@ -92,9 +100,32 @@ pub mod crm_mon {
     pub use pengine_host::monitor::CrmMon;
 }
 
-/// Compiles the examples of the manual.
+/// The pages of the manual that are about the library. Its other pages are in the folder `docs` of pengine's source.
+#[cfg(feature = "controller")]
+pub mod guide {
+    // The first definition of a link counts, so these replace the paths that the pages have.
+    /// [manual-concepts]: crate::guide
+    /// [manual-check]: crate::check
+    /// [manual-syntax]: crate::crm_language
+    /// [manual-precautions]: crate::guide
+    /// [manual-remote-nodes]: crate::guide
+    /// [manual-planning]: crate::guide::planning
+    ///
+    #[doc = include_str!("../guides/library.md")]
+    pub mod embedding {}
+
+    /// [manual-library]: crate::guide::embedding
+    /// [manual-incremental]: crate::Planner
+    /// [manual-syntax]: crate::crm_language
+    /// [manual-why-not]: crate::why_not
+    /// [manual-report]: crate::report
+    /// [manual-limits]: crate::Limits
+    ///
+    #[doc = include_str!("../guides/planning.md")]
+    pub mod planning {}
+}
+
+/// Compiles the examples of the README.
 #[cfg(all(doctest, feature = "controller"))]
 #[doc = include_str!("../README.md")]
-#[doc = include_str!("../../docs/library.md")]
-#[doc = include_str!("../../docs/planning.md")]
-struct Manual;
+struct Readme;

@@ -6,6 +6,7 @@
 mod absent;
 mod bytes;
 mod care;
+mod changed_parts;
 mod connections;
 mod constraints;
 mod fencing;

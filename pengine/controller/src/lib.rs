@@ -31,8 +31,8 @@ pub mod worker;
 pub mod xpath;
 
 pub use controller::{
-    Change, Controller, Error, Event, Instance, Job, JobId, NodeStatus, Notice, Outcome, Preview, Problem, ResourceStatus,
-    Status, Time,
+    Capacity, Change, Controller, Error, ErrorKind, Event, Instance, Job, JobId, NodeStatus, Notice, Outcome, Overcommitment,
+    Preview, Problem, ProblemKind, ResourceStatus, Status, Time,
 };
 #[doc(hidden)]
 pub use controller::{Input, Message, Output};

@@ -3,6 +3,7 @@
 
 mod builder;
 mod changes;
+mod costs;
 mod jobs;
 mod lives;
 mod members;
@@ -12,5 +13,6 @@ mod saved;
 mod situations;
 mod texts;
 mod time_zones;
+mod values;
 mod verdicts;
 mod why_not;

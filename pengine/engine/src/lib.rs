@@ -53,6 +53,7 @@ pub use base::spelling;
 pub use base::text_part::TextPart;
 pub use cib::{Cib, CibError};
 pub use model::{Diagnostic, NodeMembership, NodeState, Problem, Settings, Severity};
+#[doc(hidden)]
 pub use petgraph;
 #[doc(hidden)]
 pub use read::history::matching::base_name;

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use pengine::config::{Config, ConfigBuilder, Fencing, Resource, secs};
 use pengine::transition::Work;
-use pengine_controller::{Change, Controller, Event, Job, Outcome, Time};
+use pengine_controller::{Change, Controller, Event, Job, Notice, Outcome, Time};
 
 pub const NODES: [&str; 3] = ["a", "b", "c"];
 
@@ -188,8 +188,12 @@ impl World {
         std::mem::take(&mut self.machines.log)
     }
 
+    /// The notices that don't only repeat the log of the machines.
     pub fn notices(&mut self) -> Vec<String> {
-        std::iter::from_fn(|| self.cluster.poll_notice()).map(|notice| notice.to_string()).collect()
+        let all = std::iter::from_fn(|| self.cluster.poll_notice());
+        all.filter(|notice| !notice.is_routine() && !matches!(notice, Notice::Fenced { .. }))
+            .map(|notice| notice.to_string())
+            .collect()
     }
 }
 

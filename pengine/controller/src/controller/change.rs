@@ -7,6 +7,7 @@ use pengine::explain::{self, Measure};
 use pengine::record::ticket_states;
 use pengine::{Cib, NodeState};
 use pengine_control::{self as control, CibChange, Lifetime, NodeChange, ResourceChange, TicketChange};
+use serde::{Deserialize, Serialize};
 
 use super::event::check_attribute;
 use super::{Controller, Error, State, Status, Time};
@@ -22,16 +23,21 @@ use crate::core::{Ask, Document, configuration_text};
 /// let add = Change::update(Config::builder().resource(Resource::new("vm2")).colocate("vm2", "vm1", -100));
 /// let remove = Change::remove("vm1");
 /// ```
-#[derive(Debug, Clone)]
+///
+/// Its serialized form is for a log or a queue, not for people. Later releases can read it.
+#[derive(Debug, Clone, Serialize, Deserialize)]
 #[must_use]
 pub struct Change(Kind);
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 enum Kind {
     Update(Box<ConfigBuilder>),
-    Replace(Box<Cib>),
+    Replace(#[serde(with = "crate::core::saving::cib")] Box<Cib>),
     Refresh(String),
     Command(control::Change),
+    /// All of them, or none.
+    Steps(Vec<Change>),
 }
 
 impl Change {
@@ -51,13 +57,37 @@ impl Change {
         Self::of_document(config.cib().clone())
     }
 
-    /// The change that carries out a remedy of a diagnosis, if one change does that.
+    /// Sets one parameter of a resource, and leaves the rest of it as it is. The resource restarts.
+    pub fn parameter(resource: &str, name: &str, value: impl ToString) -> Self {
+        Self::update(Config::builder().set_parameter(resource, name, value))
+    }
+
+    /// Sets how much of a capacity a resource needs, and leaves the rest of it as it is.
+    pub fn need(resource: &str, name: &str, amount: u32) -> Self {
+        Self::update(Config::builder().set_need(resource, name, amount))
+    }
+
+    /// The change that carries out a remedy of [`Controller::explain`] or a solution of [`Controller::why_not`]. None if it needs an
+    /// [`Event`](super::Event): a node has to come online, become healthy, or bring quorum.
     #[must_use]
     pub fn of_measure(measure: &Measure) -> Option<Self> {
+        let update = || ConfigBuilder::of_measure(measure).map(Self::update);
+        let transient = |node: &str, name: String, value| {
+            Self::of_node(node, NodeChange::Attribute { name, value, lifetime: Lifetime::Reboot })
+        };
         Some(match measure {
             Measure::CleanupEverywhere { resource } => Self::cleanup(resource),
             Measure::ClearMoves { resource } => Self::clear_moves(resource),
             Measure::ConfirmOff { node } => Self::confirm_off(node),
+            Measure::ActivateTicket { ticket } => Self::of_ticket(ticket, TicketChange::set("standby", false)),
+            Measure::SetTransient { node, name, value, .. } => transient(node, name.clone(), value.clone()),
+            Measure::SetPromotionScore { resource, node, score } => {
+                transient(node, format!("master-{resource}"), Some(score.to_string()))
+            }
+            Measure::StopChecks { cleanup, .. } => {
+                Self(Kind::Steps(vec![update()?, Self::of_measure(&Measure::Change { change: cleanup.clone() })?]))
+            }
+            Measure::Several { measures } => Self(Kind::Steps(measures.iter().map(Self::of_measure).collect::<Option<_>>()?)),
             Measure::Change { change } => match change {
                 explain::Change::Cleanup { resource, node } => {
                     Self::of_resource(resource, ResourceChange::Cleanup { node: Some(node.clone()) })
@@ -68,10 +98,14 @@ impl Change {
                 explain::Change::Start { resource } => Self::start(resource),
                 explain::Change::Grant { ticket } => Self::ticket(ticket, true),
                 explain::Change::Remove { constraint } => Self::remove(constraint),
-                _ => return None,
+                _ => update()?,
             },
-            _ => return None,
+            _ => update()?,
         })
+    }
+
+    pub(super) fn has_steps(&self) -> bool {
+        matches!(self.0, Kind::Steps(_))
     }
 
     /// Moves all resources away from a node, or ends that.
@@ -117,7 +151,7 @@ impl Change {
         Self::of_resource(resource, ResourceChange::Restart)
     }
 
-    /// Moves a resource to a node. It returns there whenever it can, until [`Self::clear_moves`].
+    /// Moves a resource to a node. Of a promotable resource, it moves the primary. It returns there whenever it can, until [`Self::clear_moves`].
     pub fn move_to(resource: &str, node: &str) -> Self {
         Self::of_resource(resource, ResourceChange::Move { node: Some(node.to_owned()) })
     }
@@ -191,8 +225,12 @@ impl Controller {
 }
 
 impl State {
-    fn apply(&mut self, change: Change) -> Result<(), Error> {
-        self.ask(self.ask_for(change)?)
+    pub(super) fn apply(&mut self, change: Change) -> Result<(), Error> {
+        let Kind::Steps(steps) = change.0 else { return self.ask(self.ask_for(change)?) };
+        let mut changed = self.clone();
+        steps.into_iter().try_for_each(|step| changed.apply(step))?;
+        *self = changed;
+        Ok(())
     }
 
     /// A change in the words of the core.
@@ -209,7 +247,11 @@ impl State {
                 self.replacement(&cib)?
             }
             Kind::Refresh(resource) => return Ok(Ask::Refresh { resource, node: None }),
-            Kind::Command(change) => change,
+            Kind::Command(
+                change @ (control::Change::Node { .. } | control::Change::Resource { .. } | control::Change::Ticket { .. }),
+            ) => change,
+            // Only a deserializer can make these.
+            Kind::Command(_) | Kind::Steps(_) => return Err(Error::refused("this is not a change that the controller has made")),
         };
         match &change {
             control::Change::Node { change: NodeChange::Attribute { name, value, .. }, .. } => {

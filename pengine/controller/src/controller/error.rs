@@ -1,6 +1,6 @@
 //! Why a controller refuses something.
 
-use pengine::config::ConfigError;
+use pengine::config::{ConfigError, MistakeKind};
 use pengine_control::Refusal;
 
 use super::JobId;
@@ -48,7 +48,36 @@ pub enum Error {
     OtherVersion,
 }
 
+/// What a caller can do about an [`Error`]. An HTTP API can choose its status by this.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ErrorKind {
+    /// Something with that name doesn't exist.
+    NotFound,
+    /// The request is wrong, whatever the state of the cluster is.
+    Invalid,
+    /// The request doesn't fit the present state of the cluster.
+    Conflict,
+    /// Saved bytes can't be read.
+    Unreadable,
+}
+
 impl Error {
+    /// Its kind. For [`Error::Config`], [`ConfigError::mistakes`] says more.
+    #[must_use]
+    pub fn kind(&self) -> ErrorKind {
+        match self {
+            Self::UnknownNode(_) | Self::UnknownResource(_) | Self::UnknownTicket(_) | Self::UnknownJob(_) => ErrorKind::NotFound,
+            Self::Config(error) if error.mistakes.iter().all(|mistake| mistake.kind == MistakeKind::Unknown) => {
+                ErrorKind::NotFound
+            }
+            Self::Config(_) | Self::WrongOutcome(_) => ErrorKind::Invalid,
+            Self::Offline(_) | Self::ClosedJob(_) | Self::Refused(_) => ErrorKind::Conflict,
+            Self::Damaged | Self::OtherVersion => ErrorKind::Unreadable,
+        }
+    }
+
     pub(super) fn refused(reason: impl ToString) -> Self {
         Self::Refused(reason.to_string())
     }

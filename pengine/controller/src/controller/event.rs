@@ -5,6 +5,7 @@ use pengine::cib::storable::is_unprintable;
 use pengine::cib::{ElementRef, TimeZone};
 use pengine::config::CALLER_DEVICE;
 use pengine_control::{AgentRequest, Lifetime};
+use serde::{Deserialize, Serialize};
 
 use super::{Error, Input, State};
 use crate::core::{Ask, CoreInput, base_name};
@@ -16,7 +17,8 @@ use crate::core::{Ask, CoreInput, base_name};
 /// let c_is_lost = Event::members(["a", "b"], true);
 /// let a_is_up_to_date = Event::promotion_score("db", "a", Some(100));
 /// ```
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 #[allow(missing_docs)]
 pub enum Event {

@@ -10,6 +10,8 @@ mod job_list;
 mod members;
 mod notice;
 mod preview;
+mod problem;
+mod questions;
 mod routing;
 mod saving;
 mod status;
@@ -19,7 +21,6 @@ use std::collections::{BTreeMap, VecDeque};
 
 use pengine::Cib;
 use pengine::config::Config;
-use pengine::explain::{Diagnosis, diagnose_with};
 use pengine::transition::Work;
 use serde::{Deserialize, Serialize};
 
@@ -28,13 +29,14 @@ use crate::worker::{Host, WorkerEffect};
 
 pub use change::Change;
 pub use clients::Message;
-pub use error::Error;
+pub use error::{Error, ErrorKind};
 pub use event::Event;
 pub use job::{Job, JobId, Outcome};
 pub use notice::Notice;
-pub use preview::Preview;
+pub use preview::{Overcommitment, Preview};
+pub use problem::{Problem, ProblemKind};
 pub use routing::{Input, Output};
-pub use status::{Instance, NodeStatus, Problem, ResourceStatus, Status};
+pub use status::{Capacity, Instance, NodeStatus, ResourceStatus, Status};
 pub use time::Time;
 
 use clients::Clients;
@@ -145,7 +147,8 @@ impl Controller {
         next.map(|at_ms| self.state.clock.time_of(at_ms))
     }
 
-    /// The next thing that your log or your program should know. The controller keeps the last 1000.
+    /// The next thing that your log or your program should know. The controller keeps 1000, and drops
+    /// [routine](Notice::is_routine) ones first.
     pub fn poll_notice(&mut self) -> Option<Notice> {
         self.state.notices.pop_front()
     }
@@ -161,19 +164,13 @@ impl Controller {
         self.state.core.is_settled()
     }
 
-    /// Explains why a resource runs where it does, or why it doesn't run. [`Diagnosis::to_text`] has it in sentences. Its
-    /// remedies are commands of the program `pengine`. Most have a [`Change`] with the same name.
-    ///
-    /// # Errors
-    ///
-    /// There is no such resource.
-    pub fn explain(&self, resource: &str) -> Result<Diagnosis, Error> {
-        self.state.check_resource(resource)?;
-        let core = &self.state.core;
-        diagnose_with(core.planner(), self.cib(), &core.engine_settings(), resource, None).map_err(Error::refused)
+    /// The present configuration, with all changes that were made.
+    #[must_use]
+    pub fn config(&self) -> Config {
+        Config::in_use(self.cib())
     }
 
-    /// The present configuration and state. [`Config::from_cib`] makes a configuration of it, and the program `pengine` reads its text.
+    /// The present configuration and state. The program `pengine` reads its text.
     #[must_use]
     pub fn cib(&self) -> &Cib {
         self.state.core.document().cib()

@@ -33,6 +33,21 @@ pub enum Notice {
     /// Anything else, such as a tolerated failure or the reason for fencing.
     #[non_exhaustive]
     Warning { text: String },
+    /// A resource has started on a node, or has arrived there by a live migration.
+    #[non_exhaustive]
+    Started { resource: String, node: String },
+    /// A resource has stopped on a node. What ran on a fenced node gets no such notice.
+    #[non_exhaustive]
+    Stopped { resource: String, node: String },
+    /// An instance has become the primary.
+    #[non_exhaustive]
+    Promoted { resource: String, node: String },
+    /// An instance is no longer the primary.
+    #[non_exhaustive]
+    Demoted { resource: String, node: String },
+    /// A node is fenced or confirmed to be off, so nothing runs there.
+    #[non_exhaustive]
+    Fenced { node: String },
 }
 
 impl Notice {
@@ -44,11 +59,29 @@ impl Notice {
                 _ => None,
             },
             CoreOutput::StateChanged(change) => match &**change {
-                StateChange::Result(recorded) => Self::of_result(recorded),
+                StateChange::Result(recorded) => Self::of_result(recorded).or_else(|| Self::of_success(recorded)),
+                StateChange::Fenced { node } => Some(Self::Fenced { node: node.clone() }),
                 _ => None,
             },
             _ => None,
         }
+    }
+
+    fn of_success(RecordedResult { operation, .. }: &RecordedResult) -> Option<Self> {
+        let notice: fn(String, String) -> Self = match operation.action.as_str() {
+            "start" | "migrate_from" => |resource, node| Self::Started { resource, node },
+            "stop" => |resource, node| Self::Stopped { resource, node },
+            "promote" => |resource, node| Self::Promoted { resource, node },
+            "demote" => |resource, node| Self::Demoted { resource, node },
+            _ => return None,
+        };
+        Some(notice(operation.resource.clone(), operation.node.clone()))
+    }
+
+    /// Whether it only tells of work on a resource that went as planned.
+    #[must_use]
+    pub fn is_routine(&self) -> bool {
+        matches!(self, Self::Started { .. } | Self::Stopped { .. } | Self::Promoted { .. } | Self::Demoted { .. })
     }
 
     fn of_result(RecordedResult { operation, result, .. }: &RecordedResult) -> Option<Self> {
@@ -69,15 +102,20 @@ impl fmt::Display for Notice {
             Self::MayLeave { node } => write!(out, "{node} may leave"),
             Self::ChangeRefused { reason } => out.write_str(reason),
             Self::Warning { text } => out.write_str(text),
+            Self::Started { resource, node } => write!(out, "{resource} has started on {node}"),
+            Self::Stopped { resource, node } => write!(out, "{resource} has stopped on {node}"),
+            Self::Promoted { resource, node } => write!(out, "{resource} was promoted on {node}"),
+            Self::Demoted { resource, node } => write!(out, "{resource} was demoted on {node}"),
+            Self::Fenced { node } => write!(out, "{node} is fenced"),
         }
     }
 }
 
 impl State {
     pub(super) fn notify(&mut self, notice: Notice) {
-        if self.notices.len() == KEPT {
-            self.notices.pop_front();
-        }
         self.notices.push_back(notice);
+        if self.notices.len() > KEPT {
+            self.notices.remove(self.notices.iter().position(Notice::is_routine).unwrap_or(0));
+        }
     }
 }

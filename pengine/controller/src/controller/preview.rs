@@ -1,19 +1,39 @@
 //! Tries a change on a copy of the controller.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use pengine::transition::Work;
+use serde::{Deserialize, Serialize};
 
 use super::clients::own_call;
 use super::{Change, Controller, Error, Status};
-use crate::core::Rehearsal;
+use crate::core::{Rehearsal, base_name};
 
 /// What a change leads to if all its jobs succeed, and nothing else happens. Promotion scores stay as they are.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Preview {
     /// The work that is still to come, in a possible order, without monitors.
     pub work: Vec<Work>,
     /// The state after that.
     pub status: Status,
+    /// The nodes that get more than their capacities meanwhile. As in Pacemaker, resources that swap their nodes by live migration
+    /// don't wait for each other. Move one of them to a third node first, or stop it.
+    pub overcommitted: Vec<Overcommitment>,
+}
+
+/// A node that has too little of a capacity for a while.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Overcommitment {
+    /// The node.
+    pub node: String,
+    /// The name of the capacity.
+    pub capacity: String,
+    /// How much of it the node has.
+    pub total: u64,
+    /// The most that resources need at once.
+    pub needed: u64,
 }
 
 impl Controller {
@@ -23,9 +43,46 @@ impl Controller {
     ///
     /// The controller would refuse the change, at once or later.
     pub fn preview(&self, change: &Change) -> Result<Preview, Error> {
-        let call = own_call(self.state.ask_for(change.clone())?);
-        let mut rehearsal = Rehearsal::of(&self.state.core).following_nodes().keeping_attributes();
-        rehearsal.call(call).map_err(Error::of)?;
-        Ok(Preview { status: Status::of(&rehearsal.core), work: rehearsal.work })
+        let mut changed;
+        let rehearsal = if change.has_steps() {
+            changed = self.state.clone();
+            changed.apply(change.clone())?;
+            let mut rehearsal = Rehearsal::for_embedder(&changed.core);
+            rehearsal.settle().map(|()| rehearsal)
+        } else {
+            let call = own_call(self.state.ask_for(change.clone())?);
+            let mut rehearsal = Rehearsal::for_embedder(&self.state.core);
+            rehearsal.call(call).map(|()| rehearsal)
+        };
+        let Rehearsal { core, work, .. } = rehearsal.map_err(Error::of)?;
+        let status = Status::of(&core);
+        Ok(Preview { overcommitted: overcommitted(&work, &status), status, work })
     }
+}
+
+/// Follows the work back from the state after it.
+fn overcommitted(work: &[Work], after: &Status) -> Vec<Overcommitment> {
+    let needs: BTreeMap<&str, _> = after.resources.iter().map(|resource| (resource.name.as_str(), &resource.needs)).collect();
+    let mut found = Vec::new();
+    for (node, (name, capacity)) in after.nodes.iter().flat_map(|node| node.capacities.iter().map(move |each| (node, each))) {
+        let need = |resource: &str| needs.get(base_name(resource)).and_then(|needs| needs.get(name)).copied().unwrap_or(0);
+        let (mut used, mut needed, mut stopped) = (capacity.used, 0, BTreeSet::new());
+        for step in work.iter().rev() {
+            match step {
+                Work::Start { resource, node: place, .. } | Work::MigrateTo { resource, target: place, .. }
+                    if *place == node.name =>
+                {
+                    stopped.remove(resource);
+                    (needed, used) = (needed.max(if need(resource) > 0 { used } else { 0 }), used.saturating_sub(need(resource)));
+                }
+                Work::Stop { resource, node: place, .. } if *place == node.name && stopped.insert(resource) => {
+                    used += need(resource)
+                }
+                _ => {}
+            }
+        }
+        let total = capacity.total;
+        found.extend((needed > total).then(|| Overcommitment { node: node.name.clone(), capacity: name.clone(), total, needed }));
+    }
+    found
 }

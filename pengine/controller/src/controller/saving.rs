@@ -37,15 +37,27 @@ impl Controller {
         [MARK, &md5::compute(&body).0, &body].concat()
     }
 
-    /// Continues where a controller was saved, on any machine, by this or an earlier release. Its timers have stood still since.
+    /// Continues where a controller was saved, on any machine, by this or an earlier release. The time between the two dates has
+    /// passed, so monitors are due, and open jobs may have timed out.
     ///
     /// The saved controller must not have given out a job after that. If you can't be sure, make a new one from [`Self::saved_config`].
     ///
     /// # Errors
     ///
     /// The bytes are damaged, or a newer release has saved them in a format that this one doesn't know.
+    pub fn resume(saved: &[u8], now: Time) -> Result<Self, Error> {
+        let state = read_state(saved)?;
+        Ok(Self { state: State { clock: state.clock.resumed_at(now), ..state } })
+    }
+
+    /// Like [`Self::resume`], but the timers have stood still, so each open job has the rest of its time. Don't call this for each
+    /// event: no monitor would ever be due.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`Self::resume`].
     pub fn restore(saved: &[u8], now: Time) -> Result<Self, Error> {
-        let state: State = ciborium::from_reader(&*present_state(saved)?).map_err(|_| Error::Damaged)?;
+        let state = read_state(saved)?;
         Ok(Self { state: State { clock: state.clock.continued_at(now), ..state } })
     }
 
@@ -57,9 +69,12 @@ impl Controller {
     /// The bytes are damaged.
     pub fn saved_config(saved: &[u8]) -> Result<Config, Error> {
         let cib = Cib::parse(open(saved)?.1).map_err(|_| Error::Damaged)?;
-        // An empty update keeps the errors that commands can cause, such as a ban from all nodes.
-        Ok(Config::builder().update(&cib)?)
+        Ok(Config::in_use(&cib))
     }
+}
+
+fn read_state(saved: &[u8]) -> Result<State, Error> {
+    ciborium::from_reader(&*present_state(saved)?).map_err(|_| Error::Damaged)
 }
 
 /// The stamp, the configuration, and the bytes of the state.

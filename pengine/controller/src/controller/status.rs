@@ -1,18 +1,17 @@
 //! The state of a cluster as the controller knows it.
 
 use std::collections::BTreeMap;
-use std::fmt;
 
 use pengine::NodeState;
 use pengine::config::CALLER_DEVICE;
-use pengine::report::document::Role;
+use pengine::report::document::{ClusterStatus, Role};
+use serde::{Deserialize, Serialize};
 
-use super::Controller;
+use super::{Controller, Problem};
 use crate::core::{Core, base_name};
-use crate::verdict::Issue;
 
 /// The state of a cluster. Until the controller has probed a resource, it takes it for stopped.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Status {
     /// Whether the online nodes have quorum.
@@ -28,7 +27,7 @@ pub struct Status {
 }
 
 /// The state of a node.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct NodeStatus {
     /// Its name.
@@ -39,20 +38,26 @@ pub struct NodeStatus {
     pub standby: bool,
     /// The controller leaves everything on it as it is.
     pub maintenance: bool,
+    /// Its capacities, by their names.
+    pub capacities: BTreeMap<String, Capacity>,
 }
 
 /// The state of a resource.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ResourceStatus {
     /// Its name.
     pub name: String,
     /// Where it is active, by the names of the nodes.
     pub instances: Vec<Instance>,
+    /// How often it has failed on each online node where it has. A failed start or stop counts as 1,000,000.
+    pub fail_counts: BTreeMap<String, u32>,
+    /// How much each instance needs, by the names of the capacities.
+    pub needs: BTreeMap<String, u64>,
 }
 
 /// A resource on a node. On a lost node, this is its last known state.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Instance {
     /// The name of the node.
@@ -65,22 +70,20 @@ pub struct Instance {
     pub unknown: bool,
 }
 
-/// Something that needs attention. It prints as a sentence.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// How much of something a node has, and how much the resources need that are active there.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Problem {
-    /// The resource or the node, unless it is about the whole cluster.
-    pub subject: Option<String>,
-    /// What is wrong.
-    pub text: String,
-    /// Why, if that is known.
-    pub cause: Option<String>,
+#[allow(missing_docs)]
+pub struct Capacity {
+    pub total: u64,
+    pub used: u64,
 }
 
-impl fmt::Display for Problem {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str(&self.text)?;
-        self.cause.iter().try_for_each(|cause| write!(out, " ({cause})"))
+impl Capacity {
+    /// What is left. It is 0 on a node that is overcommitted.
+    #[must_use]
+    pub fn free(self) -> u64 {
+        self.total.saturating_sub(self.used)
     }
 }
 
@@ -114,7 +117,7 @@ impl Controller {
 
 impl Status {
     pub(super) fn of(core: &Core) -> Self {
-        let reading = core.overview().reading();
+        let (verdict, reading) = core.overview().verdict_with_reading();
         let status = core.overview().status_without_text(&reading.status);
         let node = |node: pengine_control::NodeStatus| {
             let state = match (core.is_online(&node.name), node.unclean) {
@@ -122,7 +125,9 @@ impl Status {
                 (false, true) => NodeState::Lost,
                 (false, false) => NodeState::Off,
             };
-            NodeStatus { name: node.name, state, standby: node.standby, maintenance: node.maintenance }
+            let totals = reading.utilization.capacities.get(&node.name).into_iter().flatten();
+            let capacities = totals.map(|(name, &total)| (name.clone(), Capacity { total, used: 0 })).collect();
+            NodeStatus { name: node.name, state, standby: node.standby, maintenance: node.maintenance, capacities }
         };
         let mut resources: BTreeMap<&str, Vec<Instance>> = BTreeMap::new();
         for resource in status.resources.iter().filter(|resource| resource.id != CALLER_DEVICE) {
@@ -131,23 +136,41 @@ impl Status {
             let instance = resource.node.clone().map(|node| Instance { node, promoted, failed, unknown });
             resources.entry(base_name(&resource.id)).or_default().extend(instance);
         }
+        let mut fail_counts = fail_counts(&reading.status);
         let resource = |(name, mut instances): (&str, Vec<Instance>)| {
             instances.sort_by(|first, second| first.node.cmp(&second.node));
-            ResourceStatus { name: name.to_owned(), instances }
+            let needs = reading.utilization.needs.get(name).cloned().unwrap_or_default();
+            ResourceStatus { name: name.to_owned(), instances, fail_counts: fail_counts.remove(name).unwrap_or_default(), needs }
         };
-        let some = |text: String| (!text.is_empty()).then_some(text);
-        let problem = |issue: &Issue| Problem {
-            subject: some(issue.subject().to_owned()),
-            text: issue.what.to_string(),
-            cause: some(issue.cause()),
-        };
-        let verdict = core.overview().verdict_with(&reading);
-        Self {
-            notes: verdict.notes().map(problem).collect(),
-            quorum: status.have_quorum,
-            resources: resources.into_iter().map(resource).collect(),
-            nodes: status.nodes.into_iter().map(node).collect(),
-            problems: verdict.problems().map(problem).collect(),
+        let resources: Vec<ResourceStatus> = resources.into_iter().map(resource).collect();
+        let mut nodes: Vec<NodeStatus> = status.nodes.into_iter().map(node).collect();
+        nodes.iter_mut().for_each(|node| node.count_use(&resources));
+        let (problems, notes) = (verdict.problems().map(Problem::of).collect(), verdict.notes().map(Problem::of).collect());
+        Self { quorum: status.have_quorum, nodes, resources, problems, notes }
+    }
+}
+
+impl NodeStatus {
+    fn count_use(&mut self, resources: &[ResourceStatus]) {
+        for (name, capacity) in &mut self.capacities {
+            let places =
+                resources.iter().flat_map(|resource| resource.instances.iter().map(move |instance| (resource, instance)));
+            capacity.used = places
+                .filter(|(_, instance)| instance.node == self.name)
+                .filter_map(|(resource, _)| resource.needs.get(name))
+                .sum();
         }
     }
+}
+
+/// The fail counts by primitive and node.
+fn fail_counts(read: &ClusterStatus) -> BTreeMap<&str, BTreeMap<String, u32>> {
+    let mut counts: BTreeMap<_, BTreeMap<_, u32>> = BTreeMap::new();
+    for node in read.fail_counts.iter().flatten() {
+        for entry in &node.failures {
+            let count = counts.entry(base_name(&entry.resource)).or_default().entry(node.node.clone()).or_default();
+            *count = entry.fail_count.value().unsigned_abs().max(*count);
+        }
+    }
+    counts
 }

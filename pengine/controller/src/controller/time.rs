@@ -3,7 +3,7 @@
 use std::ops::{Add, AddAssign};
 use std::time::{Duration, SystemTime};
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::core::Now;
 
@@ -22,10 +22,16 @@ const LATEST_MS: u64 = 253_402_300_799_000;
 /// let later = now() + Duration::from_secs(5);
 /// assert!(later.since(now()) <= Duration::from_secs(5));
 /// ```
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Time {
+    #[serde(deserialize_with = "not_too_late")]
     steady_ms: u64,
+    #[serde(deserialize_with = "not_too_late")]
     date_ms: u64,
+}
+
+fn not_too_late<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
+    u64::deserialize(deserializer).map(|ms| ms.min(LATEST_MS))
 }
 
 fn milliseconds(time: Duration) -> u64 {
@@ -52,6 +58,18 @@ impl Time {
     #[must_use]
     pub fn since(self, earlier: Self) -> Duration {
         Duration::from_millis(self.steady_ms.saturating_sub(earlier.steady_ms))
+    }
+
+    /// The moment by the steady clock.
+    #[must_use]
+    pub fn steady(self) -> Duration {
+        Duration::from_millis(self.steady_ms)
+    }
+
+    /// The date.
+    #[must_use]
+    pub fn date(self) -> SystemTime {
+        SystemTime::UNIX_EPOCH + Duration::from_millis(self.date_ms)
     }
 
     pub(super) fn date_ms(self) -> u64 {
@@ -91,6 +109,12 @@ impl Clock {
     /// The same clock for a caller whose steady clock may be another one.
     pub(super) fn continued_at(&self, now: Time) -> Self {
         Self { own_ms: self.own_ms, steady_ms: now.steady_ms, date_ms: now.date_ms }
+    }
+
+    /// The same, but the time since its last reading has passed. Only the dates of two programs can be compared.
+    pub(super) fn resumed_at(&self, now: Time) -> Self {
+        let passed_ms = now.date_ms.saturating_sub(self.date_ms);
+        Self { own_ms: self.own_ms.saturating_add(passed_ms).min(LATEST_MS), ..self.continued_at(now) }
     }
 
     /// An earlier time than the last one counts as the last one.

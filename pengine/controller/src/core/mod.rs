@@ -43,7 +43,7 @@ mod rehearsal;
 mod rehearsed_agents;
 mod remotes;
 mod restarted_primaries;
-mod saving;
+pub(crate) mod saving;
 mod settings;
 mod shared;
 mod started;

@@ -9,6 +9,7 @@ use pengine::transition::Work;
 
 use super::attributes::update_attribute;
 use super::calls::answer_unrehearsed;
+use super::context::Context;
 use super::document::base_name;
 use super::fencing::failures::has_fence_devices_of;
 use super::members::restarts::awaited_daemons;
@@ -31,7 +32,11 @@ const OWN: Address = Address { request: RequestId(u64::MAX), takes_details: fals
 
 /// A copy of a core, and the machines that it commands.
 #[derive(Debug)]
-pub(crate) struct Rehearsal {
+pub(crate) struct Rehearsal<'o> {
+    /// The state at the beginning.
+    origin: &'o Context,
+    /// The primitives whose instances the agents know. None if they know all.
+    learned: Option<BTreeSet<String>>,
     pub(crate) core: Core,
     /// What it has commanded, without monitors.
     pub(crate) work: Vec<Work>,
@@ -62,8 +67,40 @@ pub(crate) struct Rehearsal {
     pub(super) refused: Vec<Place>,
 }
 
-impl Rehearsal {
-    pub(crate) fn of(core: &Core) -> Self {
+impl<'o> Rehearsal<'o> {
+    pub(crate) fn of(core: &'o Core) -> Self {
+        Self::knowing_nothing(core).knowing_all()
+    }
+
+    /// A rehearsal for an embedder. Its nodes come and go with the configuration, and its agents set no attributes, because they are
+    /// not those that the models describe. So an agent needs to know only its own resource, which is read when it is first called.
+    pub(crate) fn for_embedder(core: &'o Core) -> Self {
+        let rehearsal = Self::knowing_nothing(core);
+        let nodes = Some(rehearsal.core.configured_members().map(|node| node.name).collect());
+        let rehearsal = Self { sets_attributes: false, nodes, ..rehearsal };
+        // With remote nodes, each look at a resource reads all of them.
+        if core.document().remotes().is_empty() { rehearsal } else { rehearsal.knowing_all() }
+    }
+
+    fn knowing_all(mut self) -> Self {
+        self.agents.learn(self.origin.active_in(self.origin.document.cib()));
+        Self { learned: None, ..self }
+    }
+
+    /// Lets the agents learn the instances of the primitives that these commands are for.
+    fn learn<'c>(&mut self, commands: impl Iterator<Item = &'c Command>) {
+        let Some(learned) = &mut self.learned else { return };
+        let primitives = commands.filter_map(|command| match &command.work {
+            command::Work::Operation(operation) => Some(base_name(&operation.resource)),
+            command::Work::Fencing { .. } => None,
+        });
+        let new = primitives.filter(|&primitive| learned.insert(primitive.to_owned())).collect();
+        let mut active = self.origin.present_instances_of(&new);
+        active.iter_mut().for_each(|instance| instance.nodes.retain(|node| !self.fenced.contains(&node.name)));
+        self.agents.learn(active);
+    }
+
+    fn knowing_nothing(core: &'o Core) -> Self {
         let (connecting, others): (Vec<Command>, Vec<Command>) =
             core.context.commands.iter().cloned().partition(|command| attempt_to_connect(command).is_some());
         let mut rehearsal = Self {
@@ -71,7 +108,9 @@ impl Rehearsal {
             work: Vec::new(),
             probed: BTreeMap::new(),
             monitored: BTreeSet::new(),
-            agents: RehearsedAgents::of(&core.context),
+            origin: &core.context,
+            learned: Some(BTreeSet::new()),
+            agents: RehearsedAgents::default(),
             sets_attributes: true,
             commands: others.into_iter().map(|command| (command, false)).collect(),
             connecting: (connecting, core.context.now.monotonic_ms.saturating_add(CONNECTING_MS)),
@@ -99,11 +138,6 @@ impl Rehearsal {
     /// Lets each attempt to connect to these remote nodes fail.
     pub(super) fn with_unreachable(self, remotes: &[String]) -> Self {
         Self { unreachable: remotes.to_vec(), ..self }
-    }
-
-    /// Lets the agents set no attributes. Those of an embedder are not those that the models describe.
-    pub(crate) fn keeping_attributes(self) -> Self {
-        Self { sets_attributes: false, ..self }
     }
 
     /// Lets the daemons that the cluster waits for come back, with all services as they were. Returns their nodes.
@@ -135,11 +169,6 @@ impl Rehearsal {
     /// Whether the core only waits for another attempt at fencing that won't succeed either.
     fn waits_in_vain(&self) -> bool {
         self.is_pausing() && self.core.fencer.failures().any(|failed| self.keeps_failing(&failed.node))
-    }
-
-    /// Lets nodes come and go with the configuration, as they do for an embedder.
-    pub(crate) fn following_nodes(self) -> Self {
-        Self { nodes: Some(self.core.configured_members().map(|node| node.name).collect()), ..self }
     }
 
     /// The membership after a change of the configured nodes.
@@ -254,6 +283,7 @@ impl Rehearsal {
 
     /// Carries out commands that run at the same time. Agents set their attributes before they end (ATTR-6).
     fn carry_out(&mut self, commands: VecDeque<(Command, bool)>) {
+        self.learn(commands.iter().map(|(command, _)| command));
         let mut reports = Vec::new();
         for (command, is_new) in commands {
             let (work, result) = match &command.work {

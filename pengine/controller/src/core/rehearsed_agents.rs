@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::agent::{Activity, AgentAttribute, AgentModel, Instance, Reply};
 use pengine::report::PendingState;
-use pengine::report::document::Role;
+use pengine::report::document::{PrimitiveStatus, Role};
 
 use super::Operation;
 use super::attributes::newest_attribute;
@@ -15,7 +15,7 @@ use super::document::base_name;
 /// A primitive and a node.
 pub(super) type Place = (String, String);
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct RehearsedAgents {
     instances: BTreeMap<Place, Instance>,
     /// Where agents had finished a start at the beginning.
@@ -35,9 +35,10 @@ pub(super) struct Update {
 }
 
 impl RehearsedAgents {
-    pub fn of(context: &Context) -> Self {
-        let (mut instances, mut started) = (BTreeMap::new(), BTreeSet::new());
-        for instance in context.active_in(context.document.cib()) {
+    /// Adds instances that were active at the beginning.
+    pub fn learn(&mut self, active: Vec<PrimitiveStatus>) {
+        let Self { instances, started, .. } = self;
+        for instance in active {
             let found = Instance::found(if instance.role == Role::Promoted { Activity::Promoted } else { Activity::Running });
             // A failed instance that isn't blocked will stop anyway. A blocked one may well run.
             let activity = if instance.failed && !instance.blocked { Activity::Stopped } else { found.activity };
@@ -47,7 +48,6 @@ impl RehearsedAgents {
                 instances.insert(place, Instance { activity, ..found });
             }
         }
-        Self { instances, started, first_values: BTreeMap::new(), dampened: Vec::new() }
     }
 
     /// Where something runs.

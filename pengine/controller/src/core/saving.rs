@@ -1,7 +1,7 @@
 //! How the engine's types in a core are saved.
 
 /// A CIB as its text.
-pub(super) mod cib {
+pub(crate) mod cib {
     use pengine::Cib;
     use serde::de::Error;
     use serde::{Deserialize, Deserializer, Serializer};
@@ -10,7 +10,7 @@ pub(super) mod cib {
         serializer.serialize_str(&cib.to_xml())
     }
 
-    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Cib, D::Error> {
-        Cib::parse(String::deserialize(deserializer)?).map_err(D::Error::custom)
+    pub fn deserialize<'de, D: Deserializer<'de>, C: From<Cib>>(deserializer: D) -> Result<C, D::Error> {
+        Cib::parse(String::deserialize(deserializer)?).map(C::from).map_err(D::Error::custom)
     }
 }

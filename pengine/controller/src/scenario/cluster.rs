@@ -334,6 +334,12 @@ impl Cluster {
                     self.diary.end(&Key::Job(job.id()), false);
                 }
                 Notice::Failed { .. } | Notice::Warning { .. } => self.diary.story.push(notice.to_string()),
+                // The diary has the jobs.
+                Notice::Started { .. }
+                | Notice::Stopped { .. }
+                | Notice::Promoted { .. }
+                | Notice::Demoted { .. }
+                | Notice::Fenced { .. } => {}
             }
         }
         while let Some(message) = self.controller.poll_message() {

@@ -19,15 +19,11 @@ const MOST_EXPLANATIONS: usize = 20;
 pub(crate) struct Reading {
     pub status: ClusterStatus,
     pub utilization: Utilization,
-    misses_device: bool,
-    unconnected: Vec<String>,
 }
 
 impl Reading {
-    pub(crate) fn of(cib: &Cib, settings: &Settings) -> Self {
-        let mut snapshot = Snapshot::read(cib, settings).with_all_failures();
-        let (misses_device, status) = (snapshot.misses_fence_device(), snapshot.status());
-        Self { status, utilization: snapshot.utilization(), misses_device, unconnected: snapshot.unconnected_remotes() }
+    pub(crate) fn of(snapshot: &mut Snapshot<'_>) -> Self {
+        Self { status: snapshot.status_with_all_failures(), utilization: snapshot.utilization() }
     }
 }
 
@@ -35,14 +31,17 @@ impl Verdict {
     /// Judges a CIB. That takes one plan, and a few more if something is down.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> Self {
-        Self::of_reading(cib, settings, circumstances, &Reading::of(cib, settings))
+        Self::with_reading(cib, settings, circumstances).0
     }
 
     /// The same for a caller that needs the state, too.
-    pub(crate) fn of_reading(cib: &Cib, settings: &Settings, circumstances: Circumstances, reading: &Reading) -> Self {
-        let Reading { status, misses_device, unconnected, .. } = reading;
+    pub(crate) fn with_reading(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> (Self, Reading) {
+        let mut snapshot = Snapshot::read(cib, settings);
+        let reading = Reading::of(&mut snapshot);
+        let (status, misses_device, unconnected) =
+            (&reading.status, snapshot.misses_fence_device(), &snapshot.unconnected_remotes());
         let Assessment { mut shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, starting, .. } =
-            Assessment::of(cib, settings, circumstances);
+            Assessment::of_snapshot(snapshot, circumstances);
 
         absent_remotes::name_maintenance(status, &mut shortfalls);
         let mut issues = failures::issues(cib, status);
@@ -80,7 +79,7 @@ impl Verdict {
         levels::set(&mut issues, unconnected, &with_own_cause);
         let mut verdict = Self { starting, ..Self::default() };
         verdict.extend(issues);
-        verdict
+        (verdict, reading)
     }
 }
 

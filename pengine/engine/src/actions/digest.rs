@@ -9,6 +9,7 @@ use crate::model::{ActionKey, NodeId, OpElement, OperationId, ResourceId, Schedu
 use std::cmp::Ordering;
 
 /// Stands for a digest that access control lists keep from a user. That user may not see all parameters, so they count as unchanged.
+#[doc(hidden)]
 pub const WITHHELD: &str = "withheld";
 
 /// The timeout of an operation. It is part of a recurring operation's digest.

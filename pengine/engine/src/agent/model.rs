@@ -6,6 +6,7 @@ use crate::cib::NameValues;
 
 /// The facts about the agent of one instance, from the tables of attributes and needs.
 #[derive(Debug, Clone)]
+#[doc(hidden)]
 pub struct AgentModel {
     /// The node attributes that it keeps.
     pub attributes: Vec<AgentAttribute>,
@@ -16,6 +17,7 @@ pub struct AgentModel {
 /// What a service does on a node.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[allow(missing_docs)]
+#[doc(hidden)]
 pub enum Activity {
     #[default]
     Stopped,
@@ -25,6 +27,7 @@ pub enum Activity {
 
 /// The lock with which an agent protects data that may have diverged from that of the other instances. It is on the disk.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[doc(hidden)]
 pub enum DataLock {
     /// There is none.
     #[default]
@@ -38,6 +41,7 @@ pub enum DataLock {
 /// The state of an instance on a node.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[allow(missing_docs)]
+#[doc(hidden)]
 pub struct Instance {
     pub activity: Activity,
     pub lock: DataLock,
@@ -45,6 +49,7 @@ pub struct Instance {
 
 /// The answer of an agent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[doc(hidden)]
 pub enum Reply {
     /// It has done what it was asked.
     Done,

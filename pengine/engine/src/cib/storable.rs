@@ -102,7 +102,7 @@ pub fn check_element(top: ElementRef<'_>) -> Result<(), Unstorable> {
         if depth > MAX_DEPTH {
             return Err(Unstorable::TooDeep);
         }
-        let pair = element.attr("name").filter(|_| element.name() == "nvpair");
+        let pair = if element.name() == "nvpair" { element.attr("name") } else { None };
         for (name, value) in element.attributes() {
             check_name(name)?;
             check_value(pair.unwrap_or(name), value)?;

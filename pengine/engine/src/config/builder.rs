@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use rustc_hash::FxHashSet;
 
-use super::error::is_error_in_program;
+use super::edit::Edit;
+use super::error::{MistakeKind, is_error_in_program};
 use super::part::{Part, Values, time};
 use super::{
-    Colocation, Config, ConfigError, Constraint, Fencing, Location, NoQuorum, Node, Order, Resource, Step, Strategy, Subject,
+    Colocation, Config, ConfigError, Constraint, Fencing, Location, NoQuorum, Node, Order, Resource, Set, Step, Strategy, Subject,
 };
 use crate::analysis::check::{Finding, changed_parts, new_findings};
 use crate::cib::{Cib, EditableCib, Score, xml_id};
@@ -18,6 +19,7 @@ const SCHEMA: &str = "pacemaker-4.0";
 /// The parts of a new configuration, or of an update. [The module](super) has an example.
 #[derive(Debug, Clone, Default)]
 #[must_use]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default, deny_unknown_fields))]
 pub struct ConfigBuilder {
     pub(super) nodes: Vec<Node>,
     pub(super) resources: Vec<Resource>,
@@ -28,6 +30,7 @@ pub struct ConfigBuilder {
     pub(super) resource_defaults: Values,
     pub(super) operation_defaults: Values,
     pub(super) removed: Vec<String>,
+    pub(super) edits: Vec<Edit>,
 }
 
 impl ConfigBuilder {
@@ -79,6 +82,11 @@ impl ConfigBuilder {
     /// Adds a [`Colocation::new`].
     pub fn colocate(self, dependent: impl Into<Subject>, primary: impl Into<Subject>, score: impl Into<Score>) -> Self {
         self.constraint(Colocation::new(dependent, primary, score))
+    }
+
+    /// No two of these resources run on the same node. If there are too few nodes, the last ones stay stopped.
+    pub fn apart(self, resources: impl IntoIterator<Item = impl ToString>) -> Self {
+        self.constraint(Colocation::sets([Set::new(resources)], Score::NEVER))
     }
 
     /// Adds an [`Order::new`].
@@ -160,7 +168,10 @@ impl ConfigBuilder {
     /// It has something that [`check`](crate::analysis::check::check) calls an error, names an unknown node or option, or doesn't say who fences.
     pub fn build(mut self) -> Result<Config, ConfigError> {
         if self.fencing.is_none() {
-            return Err(ConfigError::of(["say who fences a lost node, for example with .fencing(Fencing::ByCaller)"]));
+            return Err(ConfigError::of(
+                MistakeKind::NoFencing,
+                ["say who fences a lost node, for example with .fencing(Fencing::ByCaller)"],
+            ));
         }
         if self.resource_defaults.get("resource-stickiness").is_none() {
             self = self.stickiness(1);
@@ -173,13 +184,14 @@ impl ConfigBuilder {
     /// Adds these parts to the configuration of a CIB.
     ///
     /// A resource or a constraint replaces the one with its id, but a resource stays stopped or unmanaged if it was. A node keeps the
-    /// attributes and capacities that the update doesn't name.
+    /// attributes and capacities that the update doesn't name. To change one value of a resource, use [`Self::set_parameter`] and its
+    /// relatives. The result has no state; [`Cib::with`] keeps that.
     ///
     /// # Errors
     ///
     /// As for [`Self::build`]. Errors that the CIB had before block nothing.
     pub fn update(&self, cib: &Cib) -> Result<Config, ConfigError> {
-        let config = Config::of(self.merged_into(Config::without_state(cib))?)?;
+        let config = Config::of(self.merged_into(EditableCib::of(Config::without_state(cib)))?)?;
         let in_parts = changed_parts(cib, &config.cib).map(|[before, after]| new_findings(&before, &after, 0));
         if in_parts.is_none_or(|found| found.iter().any(is_error_in_program)) {
             let mut errors = config.warnings().iter().filter(|finding| is_error_in_program(finding)).peekable();

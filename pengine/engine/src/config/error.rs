@@ -1,7 +1,8 @@
 //! Why a configuration is refused.
 
 use crate::analysis::check::{Code, Finding};
-use crate::cib::CibError;
+use crate::cib::edit::is_id;
+use crate::cib::{CibError, xml_id};
 use crate::model::Severity;
 
 /// Why a configuration is refused.
@@ -11,32 +12,97 @@ use crate::model::Severity;
 pub struct ConfigError {
     /// Each problem in a sentence.
     pub problems: Vec<String>,
+    /// The same problems as values, in the same order.
+    pub mistakes: Vec<Mistake>,
+}
+
+/// One of the reasons why a configuration is refused.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[non_exhaustive]
+pub struct Mistake {
+    /// What is wrong.
+    pub kind: MistakeKind,
+    /// The id or name of what is wrong, if it has one.
+    pub id: Option<String>,
+}
+
+/// What is wrong with a configuration.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
+#[non_exhaustive]
+pub enum MistakeKind {
+    /// A text can't be read, or a value can't be stored.
+    Unreadable,
+    /// An id or a name has a form that isn't allowed.
+    InvalidId,
+    /// An id or a name appears twice.
+    Duplicate,
+    /// What an update changes or removes doesn't exist.
+    Unknown,
+    /// An update removes a resource that another one needs.
+    StillNeeded,
+    /// An amount is more than the scheduler can count.
+    TooLarge,
+    /// The settings of a resource don't fit together.
+    Inconsistent,
+    /// Nothing can fence.
+    NoFencing,
+    /// What `pengine check` reports with this code.
+    Finding(Code),
+}
+
+/// A mistake with its sentence.
+pub(super) type Complaint = (Mistake, String);
+
+impl MistakeKind {
+    pub(super) fn about(self, id: &str, text: String) -> Complaint {
+        (Mistake { kind: self, id: Some(id.to_owned()) }, text)
+    }
 }
 
 impl ConfigError {
-    pub(super) fn of(problems: impl IntoIterator<Item = impl ToString>) -> Self {
-        Self { problems: problems.into_iter().map(|problem| problem.to_string()).collect() }
+    pub(super) fn of(kind: MistakeKind, problems: impl IntoIterator<Item = impl ToString>) -> Self {
+        let (mistakes, problems) = problems.into_iter().map(|problem| (Mistake { kind, id: None }, problem.to_string())).unzip();
+        Self { problems, mistakes }
     }
 
-    /// Fails if there is any problem.
-    pub(super) fn if_any(problems: Vec<String>) -> Result<(), Self> {
-        if problems.is_empty() { Ok(()) } else { Err(Self { problems }) }
+    /// Fails if there is any complaint.
+    pub(super) fn if_any(complaints: impl IntoIterator<Item = Complaint>) -> Result<(), Self> {
+        let (mistakes, problems): (Vec<_>, _) = complaints.into_iter().unzip();
+        if mistakes.is_empty() { Ok(()) } else { Err(Self { problems, mistakes }) }
     }
 
     /// Fails if there is any finding.
     pub(super) fn of_findings<'f>(findings: impl Iterator<Item = &'f Finding>) -> Result<(), Self> {
-        let text = |finding: &Finding| match &finding.id {
-            Some(id) => format!("{} (in '{id}')", finding.message),
-            None => finding.message.clone(),
-        };
-        Self::if_any(findings.map(text).collect())
+        Self::if_any(findings.map(|Finding { code, id, message, .. }| {
+            let text = id.as_ref().map_or_else(|| message.clone(), |id| format!("{message} (in '{id}')"));
+            (Mistake { kind: MistakeKind::Finding(*code), id: id.clone() }, text)
+        }))
     }
 }
 
 impl From<CibError> for ConfigError {
     fn from(error: CibError) -> Self {
-        Self::of([error])
+        Self::of(MistakeKind::Unreadable, [error])
     }
+}
+
+/// The complaint about an id that isn't allowed, with one that is.
+pub(super) fn invalid_id(id: &str) -> Option<Complaint> {
+    (!is_id(id)).then(|| {
+        let prefix = if id.starts_with(char::is_alphabetic) { "" } else { "id-" };
+        let usable = xml_id(&format!("{prefix}{id}"));
+        let text = format!("'{id}' is no id: begin with a letter, and use letters, digits, '.', '-' and '_', as in '{usable}'");
+        MistakeKind::InvalidId.about(id, text)
+    })
+}
+
+/// The complaints about the amounts of a node or resource. Like Pacemaker's, the scheduler would cut them down silently.
+pub(super) fn excessive_amounts<'a>(owner: &str, amounts: impl IntoIterator<Item = &'a (String, String)>) -> Vec<Complaint> {
+    let excessive = amounts.into_iter().filter(|(_, amount)| amount.parse::<u64>().is_ok() && amount.parse::<i32>().is_err());
+    let text = |name, amount| format!("the {name} of '{owner}' is {amount}, but can be at most {}; use a larger unit", i32::MAX);
+    excessive.map(|(name, amount)| MistakeKind::TooLarge.about(owner, text(name, amount))).collect()
 }
 
 pub(super) fn is_error(finding: &Finding) -> bool {

@@ -3,13 +3,16 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::dependents;
+use super::edit::Edit;
+use super::error::{Complaint, MistakeKind, excessive_amounts, invalid_id};
 use super::part::{Part, Values};
 use super::{
-    CALLER_DEVICE, ConfigBuilder, ConfigError, Constraint, Fencing, Location, Promotion, Resource, Strategy, attribute, promoted,
+    CALLER_DEVICE, ConfigBuilder, ConfigError, Constraint, Fencing, Location, Node, Promotion, Resource, Strategy, attribute,
+    promoted,
 };
 use crate::agent::{AgentClass, AgentName};
-use crate::cib::edit::{Sets, is_id, is_resource, pairs_named, remove_mentions_of_nodes};
-use crate::cib::{EditableCib, ElementId, ElementRef, xml_id};
+use crate::cib::edit::{Sets, is_resource, pairs_named, remove_mentions_of_nodes};
+use crate::cib::{Cib, EditableCib, ElementId, ElementRef, xml_id};
 use crate::crm_language;
 
 /// The meta-attributes that commands set on a running cluster. An update must not start what somebody has stopped.
@@ -18,7 +21,7 @@ const SWITCHES: [&str; 3] = ["target-role", "is-managed", "maintenance"];
 const PROMOTION_BONUS: i32 = 1000;
 
 impl ConfigBuilder {
-    pub(super) fn merged_into(&self, mut cib: EditableCib) -> Result<EditableCib, ConfigError> {
+    pub(super) fn merged_into(&self, mut cib: EditableCib) -> Result<Cib, ConfigError> {
         ConfigError::if_any(self.problems())?;
         self.remove_from(&mut cib)?;
         self.write_options(&mut cib);
@@ -30,29 +33,34 @@ impl ConfigBuilder {
         }
         let has_device = resources(&cib).any(|resource| resource.attr("class") == Some("stonith"));
         if self.fencing == Some(Fencing::ByDevices) && !has_device {
-            return Err(ConfigError::of(["Fencing::ByDevices needs a resource whose agent has the class stonith"]));
+            return Err(ConfigError::of(
+                MistakeKind::NoFencing,
+                ["Fencing::ByDevices needs a resource whose agent has the class stonith"],
+            ));
         }
+        let mut cib = cib.into_cib();
+        ConfigError::if_any(self.edits.iter().flat_map(|edit| edit.make(&mut cib)))?;
         Ok(cib)
     }
 
-    fn problems(&self) -> Vec<String> {
-        let mut problems: Vec<String> = self.resources.iter().flat_map(Resource::problems).collect();
+    fn problems(&self) -> Vec<Complaint> {
+        let mut problems: Vec<Complaint> = self.resources.iter().flat_map(Resource::problems).collect();
         let mut names = FxHashSet::default();
-        for name in self.nodes.iter().map(|node| &node.name) {
+        for Node { name, capacities, .. } in &self.nodes {
             if name.is_empty() || name.contains(|letter: char| letter.is_whitespace() || letter.is_control()) {
-                problems.push(format!("'{name}' can't be the name of a node: write one word"));
+                problems
+                    .push(MistakeKind::InvalidId.about(name, format!("'{name}' can't be the name of a node: write one word")));
             } else if !names.insert(name.to_ascii_lowercase()) {
-                problems.push(format!("the node '{name}' appears twice"));
+                problems.push(MistakeKind::Duplicate.about(name, format!("the node '{name}' appears twice")));
             }
+            problems.extend(excessive_amounts(name, &capacities.0));
         }
         let mut ids = FxHashSet::default();
         for id in self.constraints.iter().map(Part::id) {
-            if !is_id(id) {
-                problems.push(format!(
-                    "'{id}' can't be the id of a constraint: begin with a letter, and use letters, digits, '.', '-' and '_'"
-                ));
-            } else if !ids.insert(id) {
-                problems.push(format!("the constraint '{id}' appears twice; if you need both, give one of them an id"));
+            problems.extend(invalid_id(id));
+            if !ids.insert(id) {
+                let text = format!("the constraint '{id}' appears twice; if you need both, give one of them an id");
+                problems.push(MistakeKind::Duplicate.about(id, text));
             }
         }
         problems
@@ -73,7 +81,7 @@ impl ConfigBuilder {
             return Ok(());
         }
         let before = cib.clone();
-        let gone = crm_language::remove(cib, &ids).map_err(|error| ConfigError::of([error]))?;
+        let gone = crm_language::remove(cib, &ids).map_err(|error| ConfigError::of(MistakeKind::Unknown, [error]))?;
         let parts = self.resources.iter().map(|resource| resource.id.as_str()).chain(self.constraints.iter().map(Part::id));
         let redefined = parts.chain(named.iter().copied()).collect();
         ConfigError::if_any(dependents::problems(&before, &gone.iter().map(String::as_str).collect(), &redefined))?;
@@ -86,7 +94,8 @@ impl ConfigBuilder {
         let section = cib.section_mut("crm_config");
         let has_strategy = pairs_named(cib.element(section), "cluster_property_set", "placement-strategy").next().is_some();
         // The default strategy ignores capacities.
-        if self.resources.iter().any(Resource::has_needs) && !has_strategy && options.get("placement-strategy").is_none() {
+        let has_needs = self.resources.iter().any(Resource::has_needs) || self.edits.iter().any(Edit::is_of_need);
+        if has_needs && !has_strategy && options.get("placement-strategy").is_none() {
             options.set("placement-strategy", Strategy::Balanced.as_str());
         }
         options.write(Sets::of(cib.tree_mut(), section, "cluster_property_set"));

@@ -18,7 +18,9 @@
 mod builder;
 mod constraint;
 mod dependents;
+mod edit;
 mod error;
+mod measure;
 mod merge;
 mod node;
 mod options;
@@ -27,27 +29,29 @@ mod resource;
 mod rule;
 mod state;
 mod subject;
+mod view;
 
 use std::sync::OnceLock;
 use std::time::Duration;
 
 use crate::analysis::check::{Finding, check};
+use crate::cib::Cib;
 use crate::cib::storable::check_element;
-use crate::cib::{Cib, EditableCib};
 use crate::crm_language;
 
+#[doc(hidden)]
+pub use crate::analysis::check::CALLER_DEVICE;
 pub use crate::cib::Score;
 pub use builder::ConfigBuilder;
 pub use constraint::{Colocation, Constraint, Location, Order, Set, Ticket, TicketLoss};
-pub use error::ConfigError;
+pub use error::{ConfigError, Mistake, MistakeKind};
 pub use node::Node;
-#[doc(hidden)]
-pub use options::CALLER_DEVICE;
 pub use options::{Fencing, NoQuorum, Strategy};
 pub use resource::{Monitor, OnFail, Operation, Promotion, Resource};
 pub use rule::{Attribute, Rule, attribute};
 pub use state::ClusterState;
 pub use subject::{Step, Subject, demote, promote, promoted, start, stop, unpromoted};
+pub use view::{NodeView, ResourceView};
 
 /// A time in seconds.
 #[must_use]
@@ -86,18 +90,25 @@ impl Config {
     ///
     /// The text or the configuration has errors.
     pub fn from_crm(text: &str) -> Result<Self, ConfigError> {
-        let (cib, _) = crm_language::parse(text).map_err(ConfigError::of)?;
+        let (cib, _) = crm_language::parse(text).map_err(|errors| ConfigError::of(MistakeKind::Unreadable, errors))?;
         Self::from_cib(&Cib::parse(cib.to_xml())?)
     }
 
-    /// Takes a document without a state. Its errors are among the warnings.
-    fn of(cib: EditableCib) -> Result<Self, ConfigError> {
-        check_element(cib.root()).map_err(|reason| ConfigError::of([reason]))?;
-        Ok(Self { cib: cib.into_cib(), findings: OnceLock::new() })
+    /// The configuration of a running cluster. Commands can give that errors, such as a ban from all nodes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn in_use(cib: &Cib) -> Self {
+        Self { cib: Self::without_state(cib), findings: OnceLock::new() }
     }
 
-    fn without_state(cib: &Cib) -> EditableCib {
-        EditableCib::of(cib.without(|element| element.parent().is_some_and(|parent| parent.name() == "status")))
+    /// Takes a document without a state. Its errors are among the warnings.
+    fn of(cib: Cib) -> Result<Self, ConfigError> {
+        check_element(cib.root()).map_err(|reason| ConfigError::of(MistakeKind::Unreadable, [reason]))?;
+        Ok(Self { cib, findings: OnceLock::new() })
+    }
+
+    fn without_state(cib: &Cib) -> Cib {
+        cib.without(|element| element.parent().is_some_and(|parent| parent.name() == "status"))
     }
 
     /// The configuration as a CIB without a state. [`Cib::to_xml`] gives a text to keep.
@@ -111,5 +122,40 @@ impl Config {
     pub fn warnings(&self) -> &[Finding] {
         // The text of a document that can be stored is a CIB.
         self.findings.get_or_init(|| check(&self.cib.to_xml(), 0).map(|found| found.findings).unwrap_or_default())
+    }
+}
+
+/// A configuration is serialized as the text of its CIB, which each later release can read.
+#[cfg(feature = "serde")]
+impl serde::Serialize for Config {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.cib.to_xml())
+    }
+}
+
+/// It must pass the same checks as in [`Config::from_cib`], except that a resource may be banned from all nodes.
+#[cfg(feature = "serde")]
+impl<'de> serde::Deserialize<'de> for Config {
+    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let read = |text: String| {
+            let config = Self::of(Self::without_state(&Cib::parse(text)?))?;
+            let is_refused = |finding: &&Finding| error::is_error(finding) && finding.code != crate::check::Code::RunsNowhere;
+            ConfigError::of_findings(config.warnings().iter().filter(is_refused)).map(|()| config)
+        };
+        read(String::deserialize(deserializer)?).map_err(serde::de::Error::custom)
+    }
+}
+
+impl Cib {
+    /// This document with an [update](ConfigBuilder::update) of its configuration. Its state stays, so a plan for the result shows what
+    /// the update would do.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`ConfigBuilder::update`].
+    pub fn with(&self, update: &ConfigBuilder) -> Result<Self, ConfigError> {
+        let mut changed = self.clone();
+        changed.take_configuration_of(update.update(self)?.cib());
+        Ok(changed)
     }
 }

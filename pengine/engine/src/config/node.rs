@@ -10,6 +10,7 @@ use super::part::Values;
 /// ```
 #[derive(Debug, Clone)]
 #[must_use]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Node {
     pub(super) name: String,
     pub(super) attributes: Values,
@@ -28,7 +29,7 @@ impl Node {
         self
     }
 
-    /// Says how much of something the node has, in any unit. See [`Resource::needs`](super::Resource::needs).
+    /// Says how much of something the node has, in any unit, and at most `i32::MAX`. See [`Resource::needs`](super::Resource::needs).
     pub fn capacity(mut self, name: impl Into<String>, amount: u32) -> Self {
         self.capacities.set(name, amount);
         self
@@ -43,6 +44,12 @@ impl Node {
 impl From<&str> for Node {
     fn from(name: &str) -> Self {
         Self::new(name)
+    }
+}
+
+impl From<&String> for Node {
+    fn from(name: &String) -> Self {
+        name.as_str().into()
     }
 }
 

@@ -1,11 +1,9 @@
 //! The choices among the options of a cluster.
 
-/// The id and the agent of the fence device that stands for [`Fencing::ByCaller`].
-pub const CALLER_DEVICE: &str = "fence_by_caller";
-
 /// Who makes sure that a lost node runs nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "snake_case"))]
 pub enum Fencing {
     /// Your program does it, for any node.
     ByCaller,

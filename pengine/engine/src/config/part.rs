@@ -7,6 +7,7 @@ use crate::cib::{ElementId, Tree};
 
 /// Names with values, in the order in which they were first set.
 #[derive(Debug, Clone, Default)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub(super) struct Values(pub(super) Vec<(String, String)>);
 
 impl Values {
@@ -28,12 +29,18 @@ impl Values {
     }
 }
 
+type ElementName = &'static str;
+
 /// An element with its attributes, its sets of values, and its children.
 #[derive(Debug, Clone)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub(super) struct Part {
-    pub(super) name: &'static str,
+    #[cfg_attr(feature = "serde", serde(deserialize_with = "known_name"))]
+    pub(super) name: ElementName,
     pub(super) attributes: Values,
-    sets: Vec<(&'static str, Values)>,
+    /// Only constraints are serialized as parts, and they have no sets.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    sets: Vec<(ElementName, Values)>,
     pub(super) children: Vec<Part>,
 }
 
@@ -89,4 +96,21 @@ impl Part {
 /// A time as configurations have it.
 pub(super) fn time(time: Duration) -> String {
     if time.subsec_millis() == 0 { format!("{}s", time.as_secs()) } else { format!("{}ms", time.as_millis()) }
+}
+
+#[cfg(feature = "serde")]
+fn known_name<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<ElementName, D::Error> {
+    const NAMES: [ElementName; 9] = [
+        "rsc_location",
+        "rsc_colocation",
+        "rsc_order",
+        "rsc_ticket",
+        "resource_set",
+        "resource_ref",
+        "rule",
+        "expression",
+        "fencing-level",
+    ];
+    let name: String = serde::Deserialize::deserialize(deserializer)?;
+    NAMES.into_iter().find(|known| *known == name).ok_or_else(|| serde::de::Error::unknown_variant(&name, &NAMES))
 }

@@ -2,13 +2,11 @@
 
 use std::time::Duration;
 
+use super::error::{Complaint, MistakeKind, excessive_amounts, invalid_id};
 use super::part::{Part, Values, time};
 use crate::agent::AgentName;
+use crate::analysis::check::CALLER;
 use crate::cib::Score;
-use crate::cib::edit::is_id;
-
-/// The provider of agents that are part of the caller's program.
-const CALLER: &str = "caller";
 
 /// A service that the cluster keeps running, or a group of them.
 ///
@@ -26,6 +24,7 @@ const CALLER: &str = "caller";
 /// ```
 #[derive(Debug, Clone)]
 #[must_use]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Resource {
     pub(super) id: String,
     agent: AgentName,
@@ -45,6 +44,7 @@ pub struct Resource {
 /// Which instances of a promotable resource may be promoted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "snake_case"))]
 pub enum Promotion {
     /// Any that runs. This is right only if all instances have the same data at all times.
     Anywhere,
@@ -69,6 +69,7 @@ pub enum Operation {
 /// A check that repeats while a resource runs. An interval alone converts into one.
 #[derive(Debug, Clone)]
 #[must_use]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Monitor {
     interval: Duration,
     timeout: Option<Duration>,
@@ -79,6 +80,7 @@ pub struct Monitor {
 /// What follows a failed monitor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "snake_case"))]
 pub enum OnFail {
     /// The resource stops, and starts again. This is the default.
     Restart,
@@ -139,7 +141,8 @@ impl From<Duration> for Monitor {
 }
 
 impl Resource {
-    /// A single service. Its id begins with a letter, and has letters, digits, `.`, `-` and `_`.
+    /// A single service. Its id begins with a letter, and has letters, digits, `.`, `-` and `_`. So put a prefix such as `vm-` before a
+    /// number or a UUID.
     pub fn new(id: impl Into<String>) -> Self {
         Self {
             id: id.into(),
@@ -177,7 +180,7 @@ impl Resource {
         self
     }
 
-    /// It runs only where so much of a [capacity](super::Node::capacity) is free.
+    /// It runs only where so much of a [capacity](super::Node::capacity) is free. The amount is at most `i32::MAX`.
     pub fn needs(mut self, name: impl Into<String>, amount: u32) -> Self {
         self.needs.set(name, amount);
         self
@@ -287,29 +290,31 @@ impl Resource {
     }
 
     /// The mistakes that a check of the document would not find.
-    pub(super) fn problems(&self) -> Vec<String> {
+    pub(super) fn problems(&self) -> Vec<Complaint> {
         let mut problems = self.own_problems();
         for member in self.members.iter().flatten() {
             problems.extend(member.own_problems());
             if member.members.is_some() || member.clone.is_some() {
-                problems.push(format!("'{}' is a group or a clone, so it can't be a member of '{}'", member.id, self.id));
+                let text = format!("'{}' is a group or a clone, so it can't be a member of '{}'", member.id, self.id);
+                problems.push(MistakeKind::Inconsistent.about(&member.id, text));
             }
         }
         problems
     }
 
-    fn own_problems(&self) -> Vec<String> {
+    fn own_problems(&self) -> Vec<Complaint> {
         let has_operations = self.monitor.is_some() || self.timeout.is_some() || !self.timeouts.0.is_empty();
         let has_no_interval = self.monitor.as_ref().is_some_and(|monitor| monitor.interval.as_millis() == 0);
         let has_promoted_max = self.clone.as_ref().is_some_and(|clone| clone.get("promoted-max").is_some());
         let problems = [
-            (!is_id(&self.id), "is no id: begin with a letter, and use letters, digits, '.', '-' and '_'"),
             (self.members.as_ref().is_some_and(Vec::is_empty), "is a group without members"),
             (self.members.is_some() && has_operations, "is a group: give monitors and timeouts to its members"),
             (has_no_interval, "has a monitor without an interval"),
             (has_promoted_max && self.promotion.is_none(), "has promoted instances, but is not promotable"),
         ];
-        problems.into_iter().filter(|(has, _)| *has).map(|(_, text)| format!("'{}' {text}", self.id)).collect()
+        let found = problems.into_iter().filter(|(has, _)| *has);
+        let found = found.map(|(_, text)| MistakeKind::Inconsistent.about(&self.id, format!("'{}' {text}", self.id)));
+        invalid_id(&self.id).into_iter().chain(found).chain(excessive_amounts(&self.id, &self.needs.0)).collect()
     }
 
     /// The resource as an element, inside its clone if it has one.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Config, ConfigError};
+use super::{Config, ConfigError, MistakeKind};
 use crate::analysis::record::{AgentName, Outcome, StatusSection, TransitionKey};
 use crate::cib::{Cib, ElementId, ElementRef};
 use crate::model::{NodeState, Settings};
@@ -97,7 +97,7 @@ impl Config {
         let mut cib = self.cib.clone();
         let mut section = StatusSection::new(&mut cib, false);
         let state_of = |section: &mut StatusSection<'_>, node: &str| {
-            section.node_state(node, None).map_err(|error| ConfigError::of([error]))
+            section.node_state(node, None).map_err(|error| ConfigError::of(MistakeKind::Unknown, [error]))
         };
         section.set_quorum("1");
         for node in &nodes {
@@ -119,9 +119,9 @@ impl Config {
             }
         }
         let unknown = unrecorded.keys();
-        ConfigError::if_any(
-            unknown.map(|(resource, node)| format!("there is no single resource '{resource}' for a node '{node}'")).collect(),
-        )?;
+        ConfigError::if_any(unknown.map(|(resource, node)| {
+            MistakeKind::Unknown.about(resource, format!("there is no single resource '{resource}' for a node '{node}'"))
+        }))?;
 
         for [node, name, value] in &state.attributes {
             let element = state_of(&mut section, node)?;

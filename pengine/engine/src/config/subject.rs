@@ -20,6 +20,12 @@ impl From<&str> for Subject {
     }
 }
 
+impl From<&String> for Subject {
+    fn from(name: &String) -> Self {
+        name.as_str().into()
+    }
+}
+
 impl From<String> for Subject {
     fn from(resource: String) -> Self {
         Self { resource, role: None }
@@ -46,6 +52,12 @@ pub struct Step {
 impl From<&str> for Step {
     fn from(resource: &str) -> Self {
         start(resource)
+    }
+}
+
+impl From<&String> for Step {
+    fn from(name: &String) -> Self {
+        name.as_str().into()
     }
 }
 

@@ -40,6 +40,7 @@ pub fn difference(first: &EditableCib, second: &EditableCib) -> Vec<CommandChang
 
 /// Like [`difference`], for a caller that knows which parameters are secret.
 #[must_use]
+#[doc(hidden)]
 pub fn difference_hiding(first: &EditableCib, second: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
     let texts = [first, second].map(|cib| write_hiding(cib, &WriteOptions::default(), Some(secrets)));
     let [mut old, new] = [0, 1].map(|at| commands(&texts[at]));

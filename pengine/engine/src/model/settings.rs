@@ -58,6 +58,7 @@ pub struct NodeMembership {
 /// What is known about a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[non_exhaustive]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "snake_case"))]
 pub enum NodeState {
     /// It is a member of the cluster.
     Online,

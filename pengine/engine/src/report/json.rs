@@ -55,5 +55,16 @@ to_json! {
 #[cfg(feature = "check")]
 to_json! {
     crate::analysis::check::Findings, "check";
-    super::explain::why_not::WhyNot, "why-not";
+}
+
+#[cfg(feature = "check")]
+impl super::explain::why_not::WhyNot {
+    /// The answer as indented JSON text. It has the public fields of this type.
+    ///
+    /// # Errors
+    ///
+    /// Returns errors of the serializer, which no answer causes.
+    pub fn to_json(&self) -> serde_json::Result<String> {
+        pretty(self)
+    }
 }

@@ -26,7 +26,7 @@ pub(super) struct Rehearsed<'c> {
     pub core: &'c Core,
     pub changes: Vec<Change>,
     calls: Vec<Call>,
-    pub rehearsal: Rehearsal,
+    pub rehearsal: Rehearsal<'c>,
     /// The nodes whose daemons are taken to come back.
     pub returning: Vec<String>,
     pub actions: Vec<Step>,
@@ -147,7 +147,7 @@ impl<'c> Rehearsed<'c> {
     }
 }
 
-fn actions_of(rehearsal: &Rehearsal, changes: &[Change]) -> Vec<Step> {
+fn actions_of(rehearsal: &Rehearsal<'_>, changes: &[Change]) -> Vec<Step> {
     let is_confirmed = |name: &str| {
         changes.iter().any(
             |change| matches!(change, Change::Node { node, change: NodeChange::ConfirmOff } if node.eq_ignore_ascii_case(name)),

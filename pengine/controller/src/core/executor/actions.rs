@@ -139,6 +139,10 @@ fn end_transition(context: &mut Context, fencer: &Fencer, runner: &TransitionRun
     if complete && !runner.plan().restarted_primaries().is_empty() {
         context.decide_after(0, "a promoted instance was restarted, and has not been promoted again");
     }
+    // The planner has to catch up with all the results. It does so now, and not when something has failed.
+    if complete && runner.plan().steps.len() > BATCH {
+        context.decide_after(0, "a large transition has ended");
+    }
     // Only the next plan can start what this one has stopped. Without a stop it would be the same plan.
     if runner.is_stuck() && runner.ended_steps().any(|step| step.verb.takes_down() && step.call().is_some()) {
         context.decide_after(

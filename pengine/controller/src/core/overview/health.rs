@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use pengine::Snapshot;
 use pengine::cib::{UnheededOption, unheeded_options};
 use pengine::wanted::{Circumstances, Hindrance, Shortfall, Wanted};
 use pengine_control::{FailedFencing, ProblemKind, TransitionState};
@@ -32,12 +33,12 @@ impl Overview<'_> {
     }
 
     pub(crate) fn verdict(&self) -> Verdict {
-        self.verdict_with(&self.reading())
+        self.verdict_with_reading().0
     }
 
-    /// The same for a caller that has read the document.
-    pub(crate) fn verdict_with(&self, reading: &Reading) -> Verdict {
-        let mut verdict = self.verdict_on_document(reading);
+    /// The same, and the state as the document has it.
+    pub(crate) fn verdict_with_reading(&self) -> (Verdict, Reading) {
+        let (mut verdict, reading) = self.verdict_on_document();
         self.add_node_issues(&mut verdict);
         self.add_repeated_actions(&mut verdict);
         let watchdogs = useless_watchdogs(self.context).into_iter().map(|watchdogs| {
@@ -54,7 +55,7 @@ impl Overview<'_> {
             unheeded_options(self.context.document.cib()).map(unheeded).chain(is_unfenced.then_some(IssueKind::FencingDisabled));
         let notes = notes.chain(self.is_probing().then_some(IssueKind::Probing));
         verdict.extend(notes.map(|what| Issue::note(what, None)).chain(self.recent_fencing()));
-        verdict
+        (verdict, reading)
     }
 
     pub(in crate::core) fn circumstances(&self) -> Circumstances {
@@ -62,13 +63,14 @@ impl Overview<'_> {
         Circumstances { is_careful: true, is_idle, fencing_fails: self.fencer.has_failures() }
     }
 
-    fn verdict_on_document(&self, reading: &Reading) -> Verdict {
+    fn verdict_on_document(&self) -> (Verdict, Reading) {
         let (cib, settings, unsupported) =
             (self.context.document.cib(), self.context.engine_settings(), self.context.unsupported());
-        let mut verdict = if unsupported.is_empty() {
-            Verdict::of_reading(cib, &settings, self.circumstances(), reading)
+        let (mut verdict, reading) = if unsupported.is_empty() {
+            Verdict::with_reading(cib, &settings, self.circumstances())
         } else {
-            Verdict::of(&unsupported::with_placeholders(unsupported, cib.clone()), &settings, self.circumstances())
+            let changed = unsupported::with_placeholders(unsupported, cib.clone());
+            (Verdict::of(&changed, &settings, self.circumstances()), Reading::of(&mut Snapshot::read(cib, &settings)))
         };
         let is_unsupported = |name: &str| unsupported.iter().any(|found| found.resource == name);
         let is_starting = self.executor.state(self.context) == TransitionState::Starting;
@@ -98,7 +100,7 @@ impl Overview<'_> {
         let no_quorum = IssueKind::NoQuorum { is_ignored: self.context.acts_as_with_quorum() };
         verdict.extend((!self.context.members.online().quorum).then(|| Issue::problem(no_quorum, Remedy::RestoreQuorum)));
         verdict.extend(unsupported.iter().map(|found| Issue::problem(found.issue(), None)));
-        verdict
+        (verdict, reading)
     }
 
     /// Says more about an unclean node than the document can.

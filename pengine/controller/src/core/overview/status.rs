@@ -7,7 +7,7 @@ use pengine_control::{ClusterStatus, Failure, ResourceStatus};
 use super::Overview;
 use crate::core::command::Work;
 use crate::core::members::restarts::returned_daemons;
-use crate::verdict::{IssueKind, Reading, pending_word, status_of};
+use crate::verdict::{IssueKind, pending_word, status_of};
 
 impl Overview<'_> {
     pub(crate) fn status(&self) -> ClusterStatus {
@@ -15,11 +15,6 @@ impl Overview<'_> {
         let mut snapshot = Snapshot::read(self.context.document.cib(), &settings).with_all_failures();
         let status = self.status_without_text(&snapshot.status());
         ClusterStatus { text: self.text_of_status(&mut snapshot, "Cluster status"), ..status }
-    }
-
-    /// The state as the document has it.
-    pub(crate) fn reading(&self) -> Reading {
-        Reading::of(self.context.document.cib(), &self.context.engine_settings())
     }
 
     pub(crate) fn status_without_text(&self, read: &document::ClusterStatus) -> ClusterStatus {

@@ -48,6 +48,21 @@ use stability::{StableState, forget_restart_digests, run_until_stable};
 /// The version of the output format. It grows when a field goes away or changes its meaning, not when one is added.
 pub const FORMAT: u32 = 1;
 
+/// Tries each single failure, and says whether the services survive it. An [`Audit`] can also try pairs, and work in parallel.
+///
+/// ```
+/// # use pengine_engine as pengine;
+/// # fn judge(cib: &pengine::Cib) {
+/// let verdict = pengine::audit::audit(cib, &pengine::Settings::default());
+/// println!("{} single points of failure", verdict.weak_points.len());
+/// # }
+/// ```
+#[must_use]
+pub fn audit(cib: &Cib, settings: &Settings) -> Verdict {
+    let audit = Audit::begin(cib, settings);
+    audit.verdict(audit.report(audit.scenarios(1).iter().map(|scenario| audit.carry_out(scenario)).collect()))
+}
+
 /// A cluster in a stable state, on which scenarios are tried.
 #[derive(Debug)]
 pub struct Audit {

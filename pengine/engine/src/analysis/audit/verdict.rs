@@ -130,7 +130,7 @@ impl Audit {
         let idle_causes = if idle.is_empty() { Vec::new() } else { self.causes(&self.cib, &self.stable, &idle, None) };
         let weak = weak_scenarios(&report).into_iter().enumerate();
         let weak_points = weak.map(|(number, at)| self.weak_point(at, number < EXPLAINED)).collect();
-        let sound = anything_runs && unpromoted.is_empty() && report.is_sound();
+        let sound = anything_runs && unpromoted.is_empty() && report.passes();
         Verdict {
             sound,
             anything_runs,

@@ -15,7 +15,8 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
     }
     let ([one, other], None) = (setup.members(), setup.unfenceable_nodes().next()) else { return };
     let (Some(first), Some(second)) = (Fencing::of(one, other, setup), Fencing::of(other, one, setup)) else { return };
-    if first.is_random || second.is_random || first.delay_ms != second.delay_ms {
+    // A program has only one controller, so nobody fences back.
+    if first.device.id == super::CALLER_DEVICE || first.is_random || second.is_random || first.delay_ms != second.delay_ms {
         return;
     }
     let (Some(element), Some(related)) = (collector.element(&first.device.id), collector.element(&second.device.id)) else {

@@ -71,7 +71,23 @@ pub(crate) use vocabulary::{Home, home_of};
 use collector::FindingCollector;
 use constraint_view::ConstraintView;
 
+/// The provider of agents that are part of a program which embeds the controller.
+pub(crate) const CALLER: &str = "caller";
+/// The id and the agent of the fence device that stands for fencing by such a program.
+#[doc(hidden)]
+pub const CALLER_DEVICE: &str = "fence_by_caller";
+
 /// Checks the text of a CIB. `now` is the time for its rules, in seconds since the epoch.
+///
+/// ```
+/// # use pengine_engine as pengine;
+/// # fn review(text: &str) -> Result<(), pengine::CibError> {
+/// for finding in pengine::check::check(text, 1_700_000_000)?.findings {
+///     println!("{}: {}", finding.code.name(), finding.message);
+/// }
+/// # Ok(())
+/// # }
+/// ```
 ///
 /// # Errors
 ///
@@ -85,6 +101,7 @@ pub fn check(text: &str, now: i64) -> Result<Findings, CibError> {
 /// # Errors
 ///
 /// If the text is not XML.
+#[doc(hidden)]
 pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibError> {
     let text = without_status(text, cib);
     let document = parse_document(&text)?;

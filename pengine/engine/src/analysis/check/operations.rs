@@ -38,6 +38,9 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
     let has_default = collector.named("op_defaults").any(|defaults| has_pair(defaults, "timeout"));
     for operations in collector.named("operations") {
         let ops: Vec<_> = operations.children().filter(|op| op.has_tag_name("op") && is_enabled(*op)).collect();
+        // Only installed agents advise timeouts.
+        let has_default =
+            has_default || operations.parent().is_some_and(|owner| owner.attribute("provider") == Some(super::CALLER));
         for &op in &ops {
             check_name(collector, op);
             check_timeout(collector, op, has_default);

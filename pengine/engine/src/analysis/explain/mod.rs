@@ -33,6 +33,8 @@ pub use diagnosis::{
 pub(crate) use diagnosis::{Doubt, Doubts, Observation, Spot, Troubles};
 #[cfg(feature = "check")]
 pub(crate) use diagnosis::{hints_about, observations_about, unfenceable};
+#[cfg(feature = "configure")]
+pub(crate) use diagnosis::{owner_named, set_value};
 pub use difference::{ActionNote, ClusterDifference, NodeDifference, ResourceDifference, ScoreDifference, explain_difference};
 pub(crate) use outlook::{Caveats, Next, Outlook, Presence, Proviso};
 pub use placement::{PlacementLink, PlacementReason};

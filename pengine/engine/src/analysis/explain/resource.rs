@@ -93,7 +93,7 @@ pub struct NodeVerdict {
     pub chosen: bool,
 }
 
-/// Explains a resource, on all nodes or on one.
+/// Only the details of a [`diagnose`](super::diagnose), without its short answer and its remedies.
 ///
 /// # Errors
 ///

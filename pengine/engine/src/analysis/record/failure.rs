@@ -59,12 +59,15 @@ pub fn last_failure_entry(history: &str) -> String {
 }
 
 /// The transient attribute in which our controller notes that a node could not be fenced.
+#[doc(hidden)]
 pub const FAILED_FENCING: &str = "#failed-fencing";
 /// The transient attribute that a lost node has while `pengined` waits for its crashed daemon (NODE-50).
+#[doc(hidden)]
 pub const AWAITED_DAEMON: &str = "#awaited-daemon";
 
 /// The nodes that have a transient attribute, such as [`FAILED_FENCING`].
 #[must_use]
+#[doc(hidden)]
 pub fn nodes_with_attribute(cib: &Cib, attribute: &str) -> BTreeSet<String> {
     let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
     let states = states.filter(|state| {

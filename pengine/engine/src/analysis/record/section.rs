@@ -8,6 +8,7 @@ use super::configured_nodes::ConfiguredNodes;
 use super::histories::{Histories, HistoryId, lists};
 
 /// A value for digests that matches no parameters.
+#[doc(hidden)]
 pub const OUTDATED: &str = "outdated";
 
 /// A status section with an index that every change updates.

@@ -16,7 +16,7 @@ use crate::cib::{Cib, NoQuorumPolicy};
 use crate::model::{BanReason, Hold, NodeId, Precautions, Requires, ResourceId, Role, SchedulerState, Settings, Task};
 use crate::place::promotion_score::agent_score;
 use crate::read::history::entry::exit;
-use crate::schedule::{Schedule, schedule};
+use crate::schedule::{Schedule, Snapshot};
 
 /// How a cluster differs from what its configuration asks for.
 #[derive(Debug, Clone, Default)]
@@ -53,7 +53,13 @@ impl Assessment {
     /// Plans for a CIB, and compares.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> Self {
-        let plain = schedule(cib, settings);
+        Self::of_snapshot(Snapshot::read(cib, settings), circumstances)
+    }
+
+    /// The same for a CIB that was read.
+    #[must_use]
+    pub fn of_snapshot(snapshot: Snapshot<'_>, circumstances: Circumstances) -> Self {
+        let plain = snapshot.schedule();
         let careful = plain.revised(if circumstances.is_careful { Policy::Careful } else { Policy::Pacemaker });
         let plan = careful.as_ref().unwrap_or(&plain);
         let Precautions { holds, bans, .. } = &plan.run.precautions;

@@ -17,6 +17,7 @@ pub fn parse_epoch_seconds(text: &str, now: i64) -> Option<i64> {
 
 /// The same for a time in the configuration of a cluster in this zone (CIB-72).
 #[must_use]
+#[doc(hidden)]
 pub fn parse_configured_time(text: &str, now: i64, zone: &TimeZone) -> Option<i64> {
     DateTime::parse(text, now, zone).map(DateTime::epoch_seconds)
 }

@@ -5,6 +5,7 @@ use crate::cib::{ElementId, ElementRef, Tree, is_true};
 
 /// A meta-attribute that is on by default, and that the parts of a resource inherit.
 #[derive(Debug)]
+#[doc(hidden)]
 pub struct Switch {
     name: &'static str,
     on: &'static str,
@@ -15,6 +16,7 @@ pub struct Switch {
 }
 
 /// Whether a resource may run.
+#[doc(hidden)]
 pub const TARGET_ROLE: Switch = Switch {
     name: "target-role",
     on: "Started",
@@ -23,6 +25,7 @@ pub const TARGET_ROLE: Switch = Switch {
     parts_override: true,
 };
 /// Whether the cluster starts and stops a resource.
+#[doc(hidden)]
 pub const IS_MANAGED: Switch =
     Switch { name: "is-managed", on: "true", off: "false", means_off: |value| !is_true(value), parts_override: false };
 
@@ -80,6 +83,7 @@ impl Switch {
 }
 
 /// Lets a member that leaves a stopped or unmanaged group or clone stay stopped or unmanaged.
+#[doc(hidden)]
 pub fn keep_switches(tree: &mut Tree, whole: ElementId, member: ElementId) {
     let maintenance: (&str, fn(&str) -> bool) = ("maintenance", is_true);
     for (name, holds_back) in [(TARGET_ROLE.name, TARGET_ROLE.means_off), (IS_MANAGED.name, IS_MANAGED.means_off), maintenance] {

@@ -76,6 +76,7 @@ impl NextChange {
 const MAX_DEPTH: u32 = 200;
 
 /// Whether a rule passes (CIB-43 to CIB-66). Notes in `change` when the result will change (CIB-68).
+#[doc(hidden)]
 pub fn rule_passes(rule: ElementRef<'_>, scope: IdScope<'_>, input: &RuleInput<'_>, change: &mut NextChange) -> bool {
     let mut evaluation = Evaluation { scope, input, change: NextChange::default(), conditions_left: input.most_conditions };
     let passes = evaluation.rule_passes(rule, 0);

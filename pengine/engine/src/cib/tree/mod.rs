@@ -38,6 +38,7 @@ type Span = Range<u32>;
 
 /// An element of a [`Tree`]. Use [`ElementRef`] to read it.
 #[derive(Debug, Clone)]
+#[doc(hidden)]
 pub struct Element {
     name: NameId,
     attributes: Range<u32>,
@@ -85,7 +86,12 @@ pub struct Tree {
 
 impl Clone for Tree {
     fn clone(&self) -> Self {
+        // Most copies are changed next, and must not move for their first new element.
+        let room = |length: usize| length + length / 16;
         let mut copy = Self::default();
+        copy.text.reserve(room(self.text.len()));
+        copy.elements.reserve(room(self.elements.len()));
+        copy.attributes.reserve(room(self.attributes.len()));
         copy.clone_from(self);
         copy
     }

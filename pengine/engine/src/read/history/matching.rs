@@ -32,14 +32,9 @@ pub(super) fn attach_history(run: &mut SchedulerState<'_>, node: NodeId, name: &
 
 /// Removes an instance number from a name: `a:1` becomes `a`, but `a:b` and `a:` stay (RSC-121).
 pub fn base_name(name: &str) -> &str {
-    match name.rsplit_once(':') {
-        Some((base, digits)) if !base.is_empty() && is_number(digits) => base,
-        _ => name,
-    }
-}
-
-fn is_number(text: &str) -> bool {
-    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+    let digits = name.bytes().rev().take_while(u8::is_ascii_digit).count();
+    let base = name.get(..name.len() - digits).and_then(|rest| rest.strip_suffix(':'));
+    base.filter(|base| !base.is_empty() && digits > 0).unwrap_or(name)
 }
 
 /// Returns the instance of an anonymous clone that a history on a node is about, or adds one. The number in the history doesn't

@@ -4,6 +4,7 @@ use super::entry::{HistoryEntry, OperationStatus, exit};
 
 /// How an operation in a history has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[doc(hidden)]
 pub enum EntryResult {
     /// It has begun, and has no result yet.
     Pending,

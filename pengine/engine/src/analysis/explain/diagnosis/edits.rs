@@ -7,7 +7,7 @@ use crate::cib::{Cib, ElementRef, Score};
 
 /// Where an element has a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "snake_case"))]
 #[non_exhaustive]
 pub enum ValueList {
     /// Among its XML attributes. If the element is a set of options or defaults, among its pairs.
@@ -81,7 +81,7 @@ impl NewConstraint {
 }
 
 /// The element of the configuration with an id, or else the node with that name.
-pub(super) fn owner_named<'c>(cib: &'c Cib, name: &str) -> Option<ElementRef<'c>> {
+pub(crate) fn owner_named<'c>(cib: &'c Cib, name: &str) -> Option<ElementRef<'c>> {
     let all = || cib.root().children_named("configuration").flat_map(ElementRef::descendants);
     let defines_it = |at: &ElementRef<'_>| at.id() == Some(name) && !matches!(at.name(), "resource_ref" | "obj_ref" | "node");
     all().find(defines_it).or_else(|| all().find(|at| at.name() == "node" && at.attr("uname") == Some(name)))
@@ -92,7 +92,7 @@ pub(super) fn is_set(element: ElementRef<'_>) -> bool {
     matches!(element.name(), "cluster_property_set" | "meta_attributes")
 }
 
-pub(super) fn set_value(cib: &mut Cib, owner: &str, list: ValueList, name: &str, value: Option<&str>) {
+pub(crate) fn set_value(cib: &mut Cib, owner: &str, list: ValueList, name: &str, value: Option<&str>) {
     let Some(element) = owner_named(cib, owner) else { return };
     let (id, kind, section) = (element.element_id(), element.name().to_owned(), element.parent().filter(|_| is_set(element)));
     match (list.set_name(), section.map(ElementRef::element_id), value) {

@@ -26,6 +26,8 @@ pub use cause::{
 pub use chain::{Chain, Effect, Fact, NodeEvent, Reach, Rule, Subject, chains};
 pub(crate) use doubts::{Doubt, Doubts};
 pub use edits::{NewConstraint, ValueList};
+#[cfg(feature = "configure")]
+pub(crate) use edits::{owner_named, set_value};
 #[cfg(feature = "check")]
 pub(crate) use hints::hints_about;
 pub use measure::{Condition, Measure};
@@ -90,6 +92,15 @@ pub struct Diagnosis {
 }
 
 /// Explains a resource, on all nodes or on one, and finds the main cause and remedies for it.
+///
+/// ```
+/// # use pengine_engine as pengine;
+/// # fn ask(cib: &pengine::Cib) -> Result<(), pengine::explain::Unknown> {
+/// let diagnosis = pengine::explain::diagnose(cib, &pengine::Settings::default(), "web", None)?;
+/// println!("{}", diagnosis.to_text());
+/// # Ok(())
+/// # }
+/// ```
 ///
 /// # Errors
 ///

@@ -1,0 +1,71 @@
+//! Limits what each event costs in a fleet, by counting the work that grows with it.
+
+use pengine::Passes;
+use pengine::config::{Config, Fencing, Resource, secs};
+use pengine_controller::{Change, Event};
+use pengine_test_world::World;
+
+const HOSTS: usize = 8;
+
+fn vm(number: usize) -> Resource {
+    Resource::new(format!("vm{number}")).monitor(secs(60)).stickiness(100)
+}
+
+/// How often the configuration was parsed, written, copied and checked, and how often all histories were read. Less than half of a
+/// pass counts as none.
+fn passes(world: &mut World, event: impl FnOnce(&mut World)) -> [usize; 5] {
+    let config = world.cluster.config();
+    let (bytes, elements) = (config.cib().to_xml().len(), config.cib().root().descendants().count());
+    let histories = HOSTS * config.resources().count();
+    Passes::take();
+    event(world);
+    world.settle();
+    let done = Passes::take();
+    let amounts = [done.parsed_bytes, done.written_bytes, done.copied_elements, done.checked_bytes, done.read_histories];
+    let sizes = [bytes, bytes, elements, bytes, histories];
+    std::array::from_fn(|at| (2 * amounts[at] + sizes[at]) / (2 * sizes[at]))
+}
+
+#[test]
+fn an_event_makes_few_whole_passes_in_a_fleet_of_any_size() {
+    for vms in [200, 400] {
+        let hosts: Vec<String> = (0..HOSTS).map(|number| format!("host{number}")).collect();
+        let config = Config::builder().nodes(&hosts).fencing(Fencing::ByCaller).resources((0..vms).map(vm));
+        let world = &mut World::new(&config.build().unwrap());
+        world.after(Event::members(&hosts, true));
+        let apply = |change: Change| move |world: &mut World| world.cluster.apply(world.now, change).unwrap();
+
+        let table = [
+            ("add", passes(world, apply(Change::update(Config::builder().resource(vm(vms)))))),
+            ("stop", passes(world, apply(Change::stop("vm1")))),
+            ("start", passes(world, apply(Change::start("vm1")))),
+            ("move", passes(world, apply(Change::move_to("vm2", "host1")))),
+            ("remove", passes(world, apply(Change::remove("vm3")))),
+            ("preview", passes(world, |world| drop(world.cluster.preview(&Change::move_to("vm4", "host1")).unwrap()))),
+            ("status", passes(world, |world| drop(world.cluster.status()))),
+            ("explain", passes(world, |world| drop(world.cluster.explain("vm5").unwrap()))),
+            ("monitors", passes(world, |world| drop(world.run_for(secs(60))))),
+        ];
+        let expected = [
+            ("add", [2, 4, 2, 0, 0]),
+            ("stop", [1, 3, 1, 0, 0]),
+            ("start", [1, 3, 1, 0, 0]),
+            ("move", [1, 3, 1, 0, 0]),
+            ("remove", [4, 10, 4, 0, 0]),
+            ("preview", [1, 3, 1, 0, 1]),
+            ("status", [0, 0, 0, 0, 1]),
+            ("explain", [0, 0, 0, 0, 1]),
+            ("monitors", [0, 0, 0, 0, 0]),
+        ];
+        assert_eq!(table, expected, "with {vms} VMs");
+    }
+}
+
+#[test]
+fn all_jobs_can_be_taken_at_once_although_they_are_made_in_batches() {
+    let hosts: Vec<String> = (0..HOSTS).map(|number| format!("host{number}")).collect();
+    let config = Config::builder().nodes(&hosts).fencing(Fencing::ByCaller).resources((0..300).map(vm));
+    let mut world = World::new(&config.build().unwrap());
+    world.tell(Event::members(&hosts, true));
+    assert_eq!(std::iter::from_fn(|| world.cluster.poll_job()).count(), HOSTS * 300);
+}

@@ -1,0 +1,85 @@
+//! Changes of single values, which leave the rest of their resource or node as it is.
+
+use super::ConfigBuilder;
+use super::error::{Complaint, MistakeKind, excessive_amounts};
+use crate::analysis::explain::{ValueList, owner_named, set_value};
+use crate::cib::edit::{is_resource, pairs_named};
+use crate::cib::{Cib, parse_integer};
+
+#[derive(Debug, Clone)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub(super) struct Edit {
+    pub(super) owner: Owner,
+    pub(super) list: ValueList,
+    pub(super) name: String,
+    pub(super) value: NewValue,
+}
+
+#[derive(Debug, Clone)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "snake_case"))]
+pub(super) enum Owner {
+    Resource(String),
+    /// The element with this id, or else the node with this name.
+    Any(String),
+}
+
+#[derive(Debug, Clone)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "snake_case"))]
+pub(super) enum NewValue {
+    Set(String),
+    Unset,
+    /// The present amount, and so much more.
+    Raise(i64),
+}
+
+impl Edit {
+    pub(super) fn is_of_need(&self) -> bool {
+        matches!((&self.owner, self.list), (Owner::Resource(_), ValueList::Utilization))
+    }
+
+    /// Makes the change. Returns what is wrong with it.
+    pub(super) fn make(&self, cib: &mut Cib) -> Vec<Complaint> {
+        let (Owner::Resource(id) | Owner::Any(id)) = &self.owner;
+        let what = if matches!(self.owner, Owner::Resource(_)) { "resource" } else { "element or node" };
+        let owner = owner_named(cib, id).filter(|owner| matches!(self.owner, Owner::Any(_)) || is_resource(owner.name()));
+        let Some(owner) = owner else { return vec![MistakeKind::Unknown.about(id, format!("there is no {what} '{id}'"))] };
+        let value = match &self.value {
+            NewValue::Set(value) => Some(value.clone()),
+            NewValue::Unset => None,
+            NewValue::Raise(more) => {
+                let present = pairs_named(owner, "utilization", &self.name).find_map(|pair| parse_integer(pair.attr("value")?));
+                Some(present.unwrap_or(0).saturating_add(*more).to_string())
+            }
+        };
+        set_value(cib, id, self.list, &self.name, value.as_deref());
+        let amount = value.filter(|_| self.list == ValueList::Utilization).map(|amount| (self.name.clone(), amount));
+        excessive_amounts(id, &amount)
+    }
+}
+
+impl ConfigBuilder {
+    /// Sets one [parameter](super::Resource::parameter) of a resource that exists. That restarts the resource.
+    pub fn set_parameter(self, resource: &str, name: &str, value: impl ToString) -> Self {
+        self.edit(Owner::Resource(resource.to_owned()), ValueList::Parameters, name, NewValue::Set(value.to_string()))
+    }
+
+    /// Removes one parameter of a resource that exists. That restarts the resource.
+    pub fn unset_parameter(self, resource: &str, name: &str) -> Self {
+        self.edit(Owner::Resource(resource.to_owned()), ValueList::Parameters, name, NewValue::Unset)
+    }
+
+    /// Sets one [need](super::Resource::needs) of a resource that exists. It goes on running, unless its node has no room for that.
+    pub fn set_need(self, resource: &str, name: &str, amount: u32) -> Self {
+        self.edit(Owner::Resource(resource.to_owned()), ValueList::Utilization, name, NewValue::Set(amount.to_string()))
+    }
+
+    /// Sets one [meta-attribute](super::Resource::meta) of a resource that exists.
+    pub fn set_meta(self, resource: &str, name: &str, value: impl ToString) -> Self {
+        self.edit(Owner::Resource(resource.to_owned()), ValueList::Meta, name, NewValue::Set(value.to_string()))
+    }
+
+    pub(super) fn edit(mut self, owner: Owner, list: ValueList, name: &str, value: NewValue) -> Self {
+        self.edits.push(Edit { owner, list, name: name.to_owned(), value });
+        self
+    }
+}
