@@ -43,15 +43,15 @@ impl Controller {
     ///
     /// The controller would refuse the change, at once or later.
     pub fn preview(&self, change: &Change) -> Result<Preview, Error> {
-        let mut changed;
+        let origin = &self.state.core;
         let rehearsal = if change.has_steps() {
-            changed = self.state.clone();
+            let mut changed = self.state.clone();
             changed.apply(change.clone())?;
-            let mut rehearsal = Rehearsal::for_embedder(&changed.core);
+            let mut rehearsal = Rehearsal::for_embedder(&changed.core, origin);
             rehearsal.settle().map(|()| rehearsal)
         } else {
             let call = own_call(self.state.ask_for(change.clone())?);
-            let mut rehearsal = Rehearsal::for_embedder(&self.state.core);
+            let mut rehearsal = Rehearsal::for_embedder(origin, origin);
             rehearsal.call(call).map(|()| rehearsal)
         };
         let Rehearsal { core, work, .. } = rehearsal.map_err(Error::of)?;

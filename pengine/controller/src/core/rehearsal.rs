@@ -69,13 +69,14 @@ pub(crate) struct Rehearsal<'o> {
 
 impl<'o> Rehearsal<'o> {
     pub(crate) fn of(core: &'o Core) -> Self {
-        Self::knowing_nothing(core).knowing_all()
+        Self::knowing_nothing(core, core).knowing_all()
     }
 
     /// A rehearsal for an embedder. Its nodes come and go with the configuration, and its agents set no attributes, because they are
     /// not those that the models describe. So an agent needs to know only its own resource, which is read when it is first called.
-    pub(crate) fn for_embedder(core: &'o Core) -> Self {
-        let rehearsal = Self::knowing_nothing(core);
+    /// `core` is the `origin`, or a copy of it with changes that no agent has heard of yet.
+    pub(crate) fn for_embedder(core: &Core, origin: &'o Core) -> Self {
+        let rehearsal = Self::knowing_nothing(core, origin);
         let nodes = Some(rehearsal.core.configured_members().map(|node| node.name).collect());
         let rehearsal = Self { sets_attributes: false, nodes, ..rehearsal };
         // With remote nodes, each look at a resource reads all of them.
@@ -100,7 +101,7 @@ impl<'o> Rehearsal<'o> {
         self.agents.learn(active);
     }
 
-    fn knowing_nothing(core: &'o Core) -> Self {
+    fn knowing_nothing(core: &Core, origin: &'o Core) -> Self {
         let (connecting, others): (Vec<Command>, Vec<Command>) =
             core.context.commands.iter().cloned().partition(|command| attempt_to_connect(command).is_some());
         let mut rehearsal = Self {
@@ -108,7 +109,7 @@ impl<'o> Rehearsal<'o> {
             work: Vec::new(),
             probed: BTreeMap::new(),
             monitored: BTreeSet::new(),
-            origin: &core.context,
+            origin: &origin.context,
             learned: Some(BTreeSet::new()),
             agents: RehearsedAgents::default(),
             sets_attributes: true,

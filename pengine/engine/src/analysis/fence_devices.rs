@@ -11,6 +11,10 @@ use crate::read::constraints;
 use crate::schedule::Snapshot;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The id and the agent of the fence device that stands for a program which embeds the controller, and fences by itself.
+#[doc(hidden)]
+pub const CALLER_DEVICE: &str = "fence_by_caller";
+
 /// A configured fence device.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FenceDevice {

@@ -40,7 +40,7 @@ use crate::cib::storable::check_element;
 use crate::crm_language;
 
 #[doc(hidden)]
-pub use crate::analysis::check::CALLER_DEVICE;
+pub use crate::analysis::fence_devices::CALLER_DEVICE;
 pub use crate::cib::Score;
 pub use builder::ConfigBuilder;
 pub use constraint::{Colocation, Constraint, Location, Order, Set, Ticket, TicketLoss};

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::analysis::fence_devices::CALLER_DEVICE;
 use crate::cib::Cib;
 use crate::model::{CloneConfig, Cluster, NodeId, ResourceId, Role, Settings};
 use crate::schedule::Snapshot;
@@ -125,10 +126,10 @@ fn is_switched_off(cluster: &Cluster, leaf: ResourceId) -> bool {
     cluster[leaf].active_on.is_empty() && cluster.ancestry(leaf).any(is_off)
 }
 
-/// The configured primitives of a cluster.
+/// The configured primitives of a cluster. The device that stands for an embedder is none, because it never runs.
 pub(super) fn leaves(cluster: &Cluster) -> impl Iterator<Item = ResourceId> {
     let leaves = cluster.top.iter().flat_map(|&top| cluster.leaves(top));
-    leaves.filter(|&leaf| !cluster[leaf].removed)
+    leaves.filter(|&leaf| !cluster[leaf].removed && cluster[leaf].xml_id != CALLER_DEVICE)
 }
 
 /// The service that a primitive belongs to.

@@ -1,7 +1,7 @@
 //! Finds clusters of two nodes that can fence each other at the same moment.
 
 use super::{Code, collector::FindingCollector};
-use crate::analysis::fence_devices::FenceDevice;
+use crate::analysis::fence_devices::{CALLER_DEVICE, FenceDevice};
 use crate::analysis::fencing::{DeviceUse, FenceSetup};
 use crate::cib::parse_interval_ms;
 use crate::model::Cluster;
@@ -16,7 +16,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
     let ([one, other], None) = (setup.members(), setup.unfenceable_nodes().next()) else { return };
     let (Some(first), Some(second)) = (Fencing::of(one, other, setup), Fencing::of(other, one, setup)) else { return };
     // A program has only one controller, so nobody fences back.
-    if first.device.id == super::CALLER_DEVICE || first.is_random || second.is_random || first.delay_ms != second.delay_ms {
+    if first.device.id == CALLER_DEVICE || first.is_random || second.is_random || first.delay_ms != second.delay_ms {
         return;
     }
     let (Some(element), Some(related)) = (collector.element(&first.device.id), collector.element(&second.device.id)) else {

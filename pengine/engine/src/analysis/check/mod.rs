@@ -73,9 +73,6 @@ use constraint_view::ConstraintView;
 
 /// The provider of agents that are part of a program which embeds the controller.
 pub(crate) const CALLER: &str = "caller";
-/// The id and the agent of the fence device that stands for fencing by such a program.
-#[doc(hidden)]
-pub const CALLER_DEVICE: &str = "fence_by_caller";
 
 /// Checks the text of a CIB. `now` is the time for its rules, in seconds since the epoch.
 ///
