@@ -3,6 +3,9 @@
 use std::cell::Cell;
 
 use pengine::audit::{Audit, ScenarioReport};
+use pengine::cib::ElementRef;
+use pengine::explain::explain;
+use pengine::{Snapshot, schedule};
 use pengine_tests::walk::{Step, difference_on_walk, partial_plans_on_walk};
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -69,6 +72,31 @@ proptest! {
         let expected = failures_of_services(&text.replace("</configuration>", RULE));
         for (found, expected) in failures_of_services(&text).iter().zip(&expected) {
             prop_assert_eq!(found, expected);
+        }
+    }
+}
+
+proptest! {
+    #![proptest_config(config(256))]
+
+    #[test]
+    fn a_catalog_of_histories_changes_no_result(text in prop_oneof![loose_clusters(), clusters().prop_map(|at| at.to_xml())]) {
+        let (plain, mut with_catalog, settings) = (parse(&text), parse(&text), settings());
+        with_catalog.catalog_histories();
+        let results = |cib| (Snapshot::read(cib, &settings).status(), schedule(cib, &settings).graph());
+        prop_assert_eq!(results(&with_catalog), results(&plain));
+    }
+}
+
+proptest! {
+    #![proptest_config(config(24))]
+
+    #[test]
+    fn a_preference_is_tried_as_with_whole_plans(text in texts()) {
+        let (cib, whole) = (parse(&text), parse(&text.replace("</configuration>", RULE)));
+        for resource in cib.resources().into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id).take(3) {
+            let change = |cib| explain(cib, &settings(), resource, None).map(|explanation| explanation.change);
+            prop_assert_eq!(change(&cib), change(&whole), "{}", resource);
         }
     }
 }

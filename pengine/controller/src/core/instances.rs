@@ -37,11 +37,10 @@ impl Context {
     pub fn part_with(&self, primitives: &BTreeSet<&str>, configuration: &Cib) -> Option<Cib> {
         let present = self.document.cib();
         let other = (!std::ptr::eq(configuration, present)).then_some(configuration);
-        let mut elements = other.and_then(Cib::resources).into_iter().flat_map(ElementRef::descendants);
-        if !self.document.remotes().is_empty() || elements.any(makes_node) {
+        let tops = || [present].into_iter().chain(other).filter_map(Cib::resources).flat_map(ElementRef::children);
+        if tops().flat_map(ElementRef::descendants).any(makes_node) {
             return None;
         }
-        let tops = || [present].into_iter().chain(other).filter_map(Cib::resources).flat_map(ElementRef::children);
         let mut related = primitives.clone();
         for top in tops().filter(|&top| parts(top).any(|id| primitives.contains(id))) {
             related.extend(parts(top));
