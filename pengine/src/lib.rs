@@ -47,6 +47,8 @@
 //! | [plan without a controller](guide::planning) | [`schedule`] for a [`Cib`], which is Pacemaker's document with the configuration and the state |
 //! | ask the same about a `Cib` | [`explain::diagnose`], [`why_not::Question`], [`audit::audit`], [`check::check`] |
 //!
+//! A code such as `CIB-41` names one of the numbered rules in the folder `docs/behaviour` of pengine's source.
+//!
 //! # Features
 //!
 //! An embedder usually wants `default-features = false, features = ["controller"]`, because the default includes the program `pengine`.

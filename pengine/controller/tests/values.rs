@@ -1,5 +1,6 @@
 //! A program can do its daily work with values: it needs no XML, and parses no text.
 
+use pengine::audit::Scenario;
 use pengine::config::{Config, Fencing, MistakeKind, Node, Promotion, Score, secs};
 use pengine::transition::Work;
 use pengine::{Settings, schedule};
@@ -149,4 +150,41 @@ fn each_solution_of_why_not_is_a_change_that_works() {
 fn an_audit_is_one_call() {
     assert!(World::running(three().resource(vm("vm"))).cluster.audit().sound);
     assert!(!crowded().cluster.audit().sound);
+}
+
+#[test]
+fn the_audit_of_a_controller_lets_nodes_fail() {
+    let world = World::running(three().resource(vm("vm")).prefer("vm", "b", Score::NEVER).prefer("vm", "c", Score::NEVER));
+    let first = &world.cluster.audit().report.scenarios[0];
+    assert!(matches!(first.scenario, Scenario::NodeFailure { .. }) && first.lost == ["vm"], "{first:?}");
+}
+
+#[test]
+fn why_not_offers_nothing_that_is_refused_or_gives_up_an_instance() {
+    let mut world = World::running(three().resources([vm("vm"), vm("disk").instances(2)]));
+    world.change(Change::ban("vm", "b"));
+    world.change(Change::move_to("vm", "c"));
+    let without_disk = NODES.into_iter().find(|node| !world.machines.nodes_of("disk").contains(node)).unwrap();
+    for (resource, node) in [("vm", "a"), ("disk", without_disk)] {
+        let solutions = world.cluster.why_not(resource, node).unwrap().solutions;
+        assert!(!solutions.is_empty(), "{resource}");
+        for solution in solutions {
+            let status = world.cluster.preview(&Change::of_measure(&solution.measure).unwrap()).unwrap().status;
+            assert!(status.running_on(resource).contains(&node) && status.running_on("disk").len() >= 2, "{solution:?}");
+        }
+    }
+}
+
+#[test]
+fn a_cib_keeps_a_node_that_may_run_resources() {
+    let world = World::running(three().resource(vm("vm")));
+    assert_eq!(world.cluster.cib().with(&Config::builder().remove("a")).unwrap_err().mistakes[0].kind, MistakeKind::StillNeeded);
+}
+
+#[test]
+fn a_resource_that_starts_nowhere_is_down() {
+    let mut world = World::new(&three().resource(vm("vm")).build().unwrap());
+    world.machines.broken.extend(NODES.map(|node| format!("start vm on {node}")));
+    world.after(Event::members(NODES, true));
+    assert_eq!(world.cluster.status().problems[0].kind, ProblemKind::Down);
 }

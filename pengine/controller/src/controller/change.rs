@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use pengine::config::{Config, ConfigBuilder};
+use pengine::config::{Config, ConfigBuilder, busy_node_text};
 use pengine::explain::{self, Measure};
 use pengine::record::ticket_states;
 use pengine::{Cib, NodeState};
@@ -47,7 +47,8 @@ impl Change {
     }
 
     /// Removes a constraint, a node that is off, or a resource. A resource stops first, in order. The controller refuses to
-    /// remove one that another needs, as [`ConfigBuilder::remove`] describes. It stops an unmanaged one, too.
+    /// remove one that another needs, as [`ConfigBuilder::remove`] describes. It stops an unmanaged one, too. On a node or in a cluster
+    /// in maintenance it stops nothing: the resource is removed at once, and stops when the maintenance ends.
     pub fn remove(id: &str) -> Self {
         Self::update(Config::builder().remove(id))
     }
@@ -288,10 +289,7 @@ impl State {
             // The cluster would start the node's resources elsewhere, and fence nobody.
             let nodes = Status::of(&self.core).nodes;
             if let Some(node) = nodes.iter().find(|node| node.state != NodeState::Off && !kept.contains(node.name.as_str())) {
-                return Err(Error::Refused(format!(
-                    "{} may still run resources; let it leave, or fence it, before you remove it",
-                    node.name
-                )));
+                return Err(Error::Refused(busy_node_text(&node.name)));
             }
         }
         Ok(control::Change::Cib(CibChange::Replace { xml: configuration_text(cib), base: None }))

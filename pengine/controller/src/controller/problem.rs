@@ -1,7 +1,9 @@
 //! What needs attention in a cluster.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
+use pengine::base_name;
 use pengine::wanted::Wanted;
 use serde::{Deserialize, Serialize};
 
@@ -42,7 +44,7 @@ pub enum ProblemKind {
     NoPrimary,
     /// Another start, stop, move or recovery of a resource can't be carried out.
     Stuck,
-    /// A resource has failed. It may have been recovered since.
+    /// A resource has failed, and is recovered or being recovered.
     Failed,
     /// A resource has failed, and the controller leaves it alone until a cleanup.
     Blocked,
@@ -62,10 +64,15 @@ pub enum ProblemKind {
 }
 
 impl Problem {
-    pub(super) fn of(issue: &Issue) -> Self {
+    pub(super) fn of(issue: &Issue, down: &BTreeSet<&str>) -> Self {
         let some = |text: String| (!text.is_empty()).then_some(text);
         let (subject, cause) = (some(issue.subject().to_owned()), some(issue.cause()));
-        Self { kind: ProblemKind::of(&issue.what), subject, text: issue.what.to_string(), cause }
+        // A failure that explains an outage stands for it.
+        let kind = match ProblemKind::of(&issue.what) {
+            ProblemKind::Failed | ProblemKind::Unavailable if down.contains(base_name(issue.subject())) => ProblemKind::Down,
+            kind => kind,
+        };
+        Self { kind, subject, text: issue.what.to_string(), cause }
     }
 }
 
@@ -83,6 +90,7 @@ impl ProblemKind {
             Kind::Duplicate(_) => Self::Duplicate,
             Kind::Unmet(shortfall) if shortfall.wanted == Wanted::Running => Self::Down,
             Kind::Unmet(shortfall) if shortfall.wanted == Wanted::Primary => Self::NoPrimary,
+            Kind::Failed { aftermath: Aftermath::NotPromoted, .. } => Self::NoPrimary,
             Kind::Unmet(_) => Self::Stuck,
             Kind::Failed { aftermath: Aftermath::Blocked, .. } | Kind::Faulty { is_blocked: true, .. } => Self::Blocked,
             Kind::Failed { .. } | Kind::Faulty { .. } | Kind::RepeatedActions { .. } => Self::Failed,

@@ -1,10 +1,11 @@
 //! Asks why the cluster is as it is, and what it would survive.
 
+use pengine::Settings;
 use pengine::audit::{Verdict, audit};
 use pengine::explain::{Diagnosis, diagnose_with};
 use pengine::search::WhyNot;
 
-use super::{Controller, Error};
+use super::{Change, Controller, Error};
 use crate::scenario::Question;
 
 impl Controller {
@@ -20,7 +21,8 @@ impl Controller {
         diagnose_with(core.planner(), self.cib(), &core.engine_settings(), resource, None).map_err(Error::refused)
     }
 
-    /// Says what keeps a resource off a node, and which changes would bring it there. It plans once for each change that it tries.
+    /// Says what keeps a resource off a node, and which changes would bring it there. The controller would accept each of them now.
+    /// It plans once for each change that it tries.
     ///
     /// # Errors
     ///
@@ -31,8 +33,14 @@ impl Controller {
         let member = core.configured_members().map(|member| member.name).find(|name| name.eq_ignore_ascii_case(node));
         let known = member.or_else(|| core.remote_named(node).map(str::to_owned));
         let node = known.ok_or_else(|| Error::UnknownNode(node.to_owned()))?;
-        let question = Question::default().expect(&format!("resource {resource} running on {node}"));
-        question.answer(self.cib(), &core.engine_settings()).map_err(Error::refused)
+        let question = Question::default().expect(&format!("resource {resource} running also on {node}"));
+        // The document has the membership, too. That of the settings would outlast each fencing in a trial.
+        let settings = Settings { membership: Vec::new(), ..core.engine_settings() };
+        let mut answer = question.answer(self.cib(), &settings).map_err(Error::refused)?;
+        answer
+            .solutions
+            .retain(|solution| Change::of_measure(&solution.measure).is_none_or(|change| self.preview(&change).is_ok()));
+        Ok(answer)
     }
 
     /// Tries each single failure on a copy of the cluster, and says whether the services survive it.

@@ -145,7 +145,9 @@ impl Status {
         let resources: Vec<ResourceStatus> = resources.into_iter().map(resource).collect();
         let mut nodes: Vec<NodeStatus> = status.nodes.into_iter().map(node).collect();
         nodes.iter_mut().for_each(|node| node.count_use(&resources));
-        let (problems, notes) = (verdict.problems().map(Problem::of).collect(), verdict.notes().map(Problem::of).collect());
+        let down = verdict.down();
+        let problem = |issue| Problem::of(issue, &down);
+        let (problems, notes) = (verdict.problems().map(problem).collect(), verdict.notes().map(problem).collect());
         Self { quorum: status.have_quorum, nodes, resources, problems, notes }
     }
 }

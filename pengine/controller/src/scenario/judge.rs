@@ -61,11 +61,12 @@ impl<'j> Judge<'j> {
             Expectation::Placed { resource, role, nodes } => {
                 let wanted = match nodes {
                     Nodes::Any => BTreeSet::new(),
-                    Nodes::Exactly(words) | Nodes::Among(words) => self.names.all_nodes(words)?,
+                    Nodes::Exactly(words) | Nodes::Among(words) | Nodes::AtLeast(words) => self.names.all_nodes(words)?,
                 };
                 self.find_misplaced(*resource, *role, |found| match nodes {
                     Nodes::Any => !found.is_empty(),
                     Nodes::Exactly(_) => *found == wanted,
+                    Nodes::AtLeast(_) => found.is_superset(&wanted),
                     Nodes::Among(_) => !found.is_empty() && found.is_subset(&wanted),
                 })?
             }

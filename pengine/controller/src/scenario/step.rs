@@ -220,6 +220,8 @@ pub(super) enum Nodes<'t> {
     Any,
     Exactly(Vec<Word<'t>>),
     Among(Vec<Word<'t>>),
+    /// These, and perhaps others.
+    AtLeast(Vec<Word<'t>>),
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -329,7 +329,9 @@ fn aims_of(expectation: &Expectation<'_>) -> Vec<Aim> {
     match expectation {
         Expectation::Placed { resource, role: Role::Unpromoted, .. } => vec![Aim::Down(resource.to_string())],
         Expectation::Placed { resource, role, nodes: Nodes::Any } => places(resource, *role, &[], true),
-        Expectation::Placed { resource, role, nodes: Nodes::Exactly(nodes) } => places(resource, *role, nodes, true),
+        Expectation::Placed { resource, role, nodes: Nodes::Exactly(nodes) | Nodes::AtLeast(nodes) } => {
+            places(resource, *role, nodes, true)
+        }
         // One of them is enough, so this asks for no second instance.
         Expectation::Placed { resource, role, nodes: Nodes::Among(nodes) } => {
             places(resource, *role, &nodes[..nodes.len().min(1)], true)

@@ -14,6 +14,7 @@ pub const RESOURCE_REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
 /// What an element of the configuration ties together.
 #[derive(Debug)]
 #[non_exhaustive]
+#[doc(hidden)]
 pub struct Tie<'c> {
     /// What it asks for.
     pub kind: TieKind,

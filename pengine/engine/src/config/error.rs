@@ -40,7 +40,7 @@ pub enum MistakeKind {
     Duplicate,
     /// What an update changes or removes doesn't exist.
     Unknown,
-    /// An update removes a resource that another one needs.
+    /// An update removes a resource that another one needs, or a node that may still run resources.
     StillNeeded,
     /// An amount is more than the scheduler can count.
     TooLarge,

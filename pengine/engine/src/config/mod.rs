@@ -35,9 +35,9 @@ use std::sync::OnceLock;
 use std::time::Duration;
 
 use crate::analysis::check::{Finding, check};
-use crate::cib::Cib;
 use crate::cib::storable::check_element;
-use crate::crm_language;
+use crate::cib::{Cib, ElementRef};
+use crate::{Settings, Snapshot, crm_language};
 
 #[doc(hidden)]
 pub use crate::analysis::fence_devices::CALLER_DEVICE;
@@ -53,13 +53,20 @@ pub use state::ClusterState;
 pub use subject::{Step, Subject, demote, promote, promoted, start, stop, unpromoted};
 pub use view::{NodeView, ResourceView};
 
+/// Why a node that is not known to be off can't be removed.
+#[doc(hidden)]
+#[must_use]
+pub fn busy_node_text(node: &str) -> String {
+    format!("{node} may still run resources; let it leave, or fence it, before you remove it")
+}
+
 /// A time in seconds.
 #[must_use]
 pub const fn secs(seconds: u64) -> Duration {
     Duration::from_secs(seconds)
 }
 
-/// A configuration in which [`check`](crate::analysis::check::check) finds no error. [The module](self) has an example.
+/// A configuration in which [`check`] finds no error. [The module](self) has an example.
 #[derive(Debug, Clone)]
 pub struct Config {
     cib: Cib,
@@ -152,10 +159,19 @@ impl Cib {
     ///
     /// # Errors
     ///
-    /// Those of [`ConfigBuilder::update`].
+    /// Those of [`ConfigBuilder::update`], or the update removes a node that is not known to be off.
     pub fn with(&self, update: &ConfigBuilder) -> Result<Self, ConfigError> {
+        let config = update.update(self)?;
+        let names = self.section("nodes").into_iter().flat_map(ElementRef::children).filter_map(|node| node.attr("uname"));
+        let removed: Vec<&str> = names.filter(|name| config.node(name).is_none()).collect();
+        if !removed.is_empty() {
+            // The plan would start their resources elsewhere, and neither stop nor fence anything.
+            let nodes = Snapshot::read(self, &Settings::default()).status().nodes;
+            let busy = nodes.iter().filter(|node| removed.contains(&node.name.as_str()) && (node.online || node.unclean));
+            ConfigError::if_any(busy.map(|node| MistakeKind::StillNeeded.about(&node.name, busy_node_text(&node.name))))?;
+        }
         let mut changed = self.clone();
-        changed.take_configuration_of(update.update(self)?.cib());
+        changed.take_configuration_of(config.cib());
         Ok(changed)
     }
 }

@@ -174,7 +174,8 @@ impl Resource {
         Self { agent, ..self }
     }
 
-    /// Sets a parameter that each of its jobs gets. A changed parameter restarts the resource.
+    /// Sets a parameter that each of its jobs gets. A changed parameter restarts the resource. As in Pacemaker, the value `#default`
+    /// stands for no value.
     pub fn parameter(mut self, name: impl Into<String>, value: impl ToString) -> Self {
         self.parameters.set(name, value);
         self

@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::careful::{Plan, PlanStep, StepWork, Verb};
 use serde::{Deserialize, Serialize};
+use smol_str::SmolStr;
 
 /// An action that is needed again only after this time had a lasting effect, in milliseconds.
 const LASTING_MS: u64 = 10_000;
@@ -38,11 +39,11 @@ pub struct Backoff {
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 struct ActionOnNode {
-    node: String,
+    node: SmolStr,
     /// Empty if the action isn't for a resource.
-    resource: String,
+    resource: SmolStr,
     /// For example `web_start_0`.
-    key: String,
+    key: SmolStr,
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -116,7 +117,7 @@ impl Backoff {
     pub fn step_ended(&mut self, step: &PlanStep, now_ms: u64) {
         if step.verb == Verb::Start {
             let ActionOnNode { node, resource, .. } = name(step);
-            self.worked.remove(&(resource, node));
+            self.worked.remove(&(resource.into(), node.into()));
         }
         if is_counted(step) {
             self.unreached.remove(&name(step));
@@ -166,8 +167,8 @@ fn is_counted(step: &PlanStep) -> bool {
 }
 
 fn name(step: &PlanStep) -> ActionOnNode {
-    let text = |text: Option<&str>| text.unwrap_or_default().to_owned();
-    ActionOnNode { node: text(step.node()), resource: text(step.instance()), key: step.key.to_string() }
+    let PlanStep { node, instance, key, .. } = step;
+    ActionOnNode { node: node.clone().unwrap_or_default(), resource: instance.clone().unwrap_or_default(), key: key.clone() }
 }
 
 #[cfg(test)]

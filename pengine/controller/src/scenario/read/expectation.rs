@@ -62,7 +62,7 @@ pub(super) fn read<'t>(words: &mut Words<'t>) -> Result<Expectation<'t>, Objecti
     // A resource may be called `fence`, so the second word decides.
     let is_state = words.peek(1).is_none_or(|second| {
         let known = STATES.iter().map(|(word, _)| word).chain(CONDITIONS.iter().map(|(word, _)| word));
-        known.chain(&["on", "is", "in", "not", "with"]).any(|word| *word == second)
+        known.chain(&["on", "also", "is", "in", "not", "with"]).any(|word| *word == second)
     });
     let first = words.peek(0);
     let has_order = (0..).map_while(|ahead| words.peek(ahead)).any(|word| matches!(word, "before" | "after"));
@@ -147,7 +147,7 @@ fn state<'t>(words: &mut Words<'t>) -> Result<Expectation<'t>, Objection> {
     }
     match words.choose(&STATES) {
         Some(role) => placement(words, name, role, is_denied),
-        None if words.peek(0) == Some("on") => placement(words, name, Some(Role::Running), is_denied),
+        None if matches!(words.peek(0), Some("on" | "also")) => placement(words, name, Some(Role::Running), is_denied),
         None => Err(words.wrong("the expected state")),
     }
 }
@@ -158,6 +158,7 @@ fn placement<'t>(
     role: Option<Role>,
     is_denied: bool,
 ) -> Result<Expectation<'t>, Objection> {
+    let allows_others = words.peek(1) == Some("on") && words.take(&["also"]);
     let has_nodes = words.take(&["on"]);
     // `a or b` has the word between all names.
     let is_choice = words.peek(1) == Some("or") && words.peek(2).is_some();
@@ -176,6 +177,7 @@ fn placement<'t>(
         () if is_absent => Expectation::Absent { resource, role, nodes },
         () if !has_nodes => Expectation::Placed { resource, role, nodes: Nodes::Any },
         () if is_choice => Expectation::Placed { resource, role, nodes: Nodes::Among(nodes) },
+        () if allows_others => Expectation::Placed { resource, role, nodes: Nodes::AtLeast(nodes) },
         () => Expectation::Placed { resource, role, nodes: Nodes::Exactly(nodes) },
     })
 }

@@ -23,9 +23,10 @@ use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
 use crate::analysis::fencing::FenceSetup;
+use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
-use crate::model::{Cluster, Settings};
+use crate::model::{Cluster, NodeMembership, Settings};
 use crate::plan::known_histories::has_rules;
 use crate::schedule::{Baseline, Configuration, Excerpt, Missing, Snapshot, TRIES};
 
@@ -61,6 +62,19 @@ pub const FORMAT: u32 = 1;
 pub fn audit(cib: &Cib, settings: &Settings) -> Verdict {
     let audit = Audit::begin(cib, settings);
     audit.verdict(audit.report(audit.scenarios(1).iter().map(|scenario| audit.carry_out(scenario)).collect()))
+}
+
+/// Writes the membership of the settings into the document. Otherwise it would keep each node online that a scenario lets fail.
+fn record_membership(cib: &mut Cib, membership: &[NodeMembership]) {
+    let mut section = StatusSection::new(cib, false);
+    for NodeMembership { node, member, controller, join, expected } in membership {
+        // The scheduler ignores the membership of an unknown node, too.
+        let Ok(state) = section.node_state(node, None) else { continue };
+        let (member, controller) = (if *member { "true" } else { "false" }, if *controller { "online" } else { "offline" });
+        for (name, value) in [("in_ccm", member), ("crmd", controller), ("join", join), ("expected", expected)] {
+            section.tree.set(state, name, value);
+        }
+    }
 }
 
 /// A cluster in a stable state, on which scenarios are tried.
@@ -109,7 +123,8 @@ impl Audit {
         Ok(Self::of(cib, settings.clone(), premises, tickets))
     }
 
-    fn of(mut cib: Cib, settings: Settings, premises: &Premises, tickets: Vec<String>) -> Self {
+    fn of(mut cib: Cib, mut settings: Settings, premises: &Premises, tickets: Vec<String>) -> Self {
+        record_membership(&mut cib, &std::mem::take(&mut settings.membership));
         treat_heartbeat_scripts_as_lsb(&mut cib);
         let (mut environment, mut assumptions) = Environment::of(&cib, &settings, premises);
         assumptions.extend((!tickets.is_empty()).then_some(Assumption::Tickets(tickets)));
