@@ -181,7 +181,7 @@ async fn status(State(service): Shared) -> Json<Status> {
 async fn why_not(State(service): Shared, Route((vm, host)): Route<(String, String)>) -> Result<Json<Value>, Refusal> {
     let answer = service.lock().await.cluster.why_not(&vm, &host)?;
     let remedies: Vec<_> = answer.solutions.iter().map(|solution| &solution.measure).collect();
-    Ok(Json(json!({ "is_there": answer.holds, "obstacles": answer.obstacles, "remedies": remedies })))
+    Ok(Json(json!({ "is_there": answer.holds, "hosts": answer.nodes, "remedies": remedies })))
 }
 
 /// Lets time pass, so that monitors run.

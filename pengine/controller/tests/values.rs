@@ -2,6 +2,7 @@
 
 use pengine::audit::Scenario;
 use pengine::config::{Config, Fencing, MistakeKind, Node, Promotion, Score, secs};
+use pengine::explain::CauseKind;
 use pengine::transition::Work;
 use pengine::{Settings, schedule};
 use pengine_controller::{Change, Controller, Error, ErrorKind, Event, Notice, ProblemKind};
@@ -187,4 +188,11 @@ fn a_resource_that_starts_nowhere_is_down() {
     world.machines.broken.extend(NODES.map(|node| format!("start vm on {node}")));
     world.after(Event::members(NODES, true));
     assert_eq!(world.cluster.status().problems[0].kind, ProblemKind::Down);
+}
+
+#[test]
+fn why_not_says_that_a_host_has_no_room() {
+    let nodes = crowded().cluster.why_not("small", "a").unwrap().nodes;
+    assert_eq!(nodes.iter().map(|verdict| verdict.node.as_str()).collect::<Vec<_>>(), ["a", "b"]);
+    assert!(nodes[0].bans.iter().any(|ban| ban.cause == CauseKind::Utilization), "{nodes:?}");
 }

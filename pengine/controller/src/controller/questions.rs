@@ -2,7 +2,7 @@
 
 use pengine::Settings;
 use pengine::audit::{Verdict, audit};
-use pengine::explain::{Diagnosis, diagnose_with};
+use pengine::explain::{Diagnosis, diagnose_with, explain};
 use pengine::search::WhyNot;
 
 use super::{Change, Controller, Error};
@@ -40,6 +40,9 @@ impl Controller {
         answer
             .solutions
             .retain(|solution| Change::of_measure(&solution.measure).is_none_or(|change| self.preview(&change).is_ok()));
+        answer.nodes = explain(self.cib(), &settings, resource, None).map_err(Error::refused)?.nodes;
+        answer.nodes.retain(|verdict| verdict.node == node || verdict.chosen);
+        answer.nodes.sort_by_key(|verdict| verdict.node != node);
         Ok(answer)
     }
 

@@ -6,7 +6,7 @@ use super::commands::commands;
 use super::remedy::{condition_text, measure_text, side_effects_text};
 use super::text_of;
 use super::words::names_text;
-use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, Observation, Tool, Wait};
+use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, NodeVerdict, Observation, Tool, Wait};
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::analysis::search::{self, Danger, Effort, Events, Expectations, SideEffect};
 use crate::analysis::simulate::SimulateError;
@@ -30,6 +30,10 @@ pub struct WhyNot {
     pub expectations: Vec<Judged>,
     /// The facts that lead to what the cluster does instead.
     pub obstacles: Vec<Chain>,
+    /// What is for and against the node that was asked about, and after it those that the resource gets instead. Only the controller's
+    /// `why_not` fills this in.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub nodes: Vec<NodeVerdict>,
     /// The nodes that have to be fenced, and why no device can do that.
     pub waits: Vec<Wait>,
     /// The nodes whose fencing has failed so far. The answer assumes that it succeeds.
@@ -111,6 +115,7 @@ impl WhyNot {
             holds: misses.is_empty(),
             expectations,
             obstacles,
+            nodes: Vec::new(),
             waits,
             assumes_fenced,
             lacks_quorum,
