@@ -198,6 +198,7 @@ pub(crate) const RISKY_BIND_MOUNT: Reading = Reading {
 };
 
 /// Why an operation of an agent is usually slow, and what helps.
+#[cfg(feature = "configure")]
 pub(crate) fn slowness_reading(agent: &str, operation: &str) -> Option<&'static Reading> {
     Some(match (agent, operation) {
         ("Filesystem", "stop") => &Reading {

@@ -25,7 +25,9 @@ pub use attributes::AgentAttribute;
 pub use check::{AgentFinding, check};
 #[doc(hidden)]
 pub use connection::is_connection_agent;
-pub(crate) use failures::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, slowness_reading};
+#[cfg(feature = "configure")]
+pub(crate) use failures::slowness_reading;
+pub(crate) use failures::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount};
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};
 #[doc(hidden)]
 pub use model::{Activity, AgentModel, DataLock, Instance, Reply};

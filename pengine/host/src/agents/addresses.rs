@@ -7,9 +7,11 @@ use pengine::cib::ElementRef;
 /// The agents that give a node an address.
 const ADDRESSES: [&str; 2] = ["IPaddr2", "IPaddr"];
 /// The beginnings of the names of agents that use the management board of a single machine.
+#[cfg(feature = "catalog")]
 const BOARDS: [&str; 5] = ["fence_ipmilan", "fence_idrac", "fence_ilo", "fence_imm", "fence_redfish"];
 
 /// Says so if one of these primitives has the address of a service or fence device already.
+#[cfg(feature = "catalog")]
 pub(super) fn conflict<'c>(service: ElementRef<'_>, all: impl Iterator<Item = ElementRef<'c>>) -> Option<String> {
     let mut others = all.filter(|other| other.id() != service.id());
     if let Some(own) = address(service).and_then(|text| text.parse::<IpAddr>().ok()) {
@@ -52,6 +54,7 @@ fn address(service: ElementRef<'_>) -> Option<&str> {
 }
 
 /// The address and port of the board that a fence device uses.
+#[cfg(feature = "catalog")]
 fn board(device: ElementRef<'_>) -> Option<(&str, Option<&str>)> {
     device.attr("type").filter(|agent| BOARDS.iter().any(|board| agent.starts_with(board)))?;
     Some((parameter(device, "ip").or_else(|| parameter(device, "ipaddr"))?, parameter(device, "ipport")))

@@ -43,7 +43,9 @@ class Actions:
                 subject = entry["resource"].partition(":")[0]
                 self.listed.append(Listed(entry["node"], subject, what, entry["time"] - boot, entry["result"]))
             elif entry["event"] == "fencing":
-                self.fencings.append(Listed(entry["node"], "fence", entry["action"], entry["time"] - boot, entry["result"]))
+                self.fencings.append(
+                    Listed(entry["node"], "fence", entry["action"], entry["time"] - boot, entry["result"])
+                )
         self.calls = self.truth.find("n.", "(?!fault|fence|machine).*", OPERATIONS)
 
     def has_died(self, node: str, since: float, until: float) -> bool:
@@ -103,7 +105,9 @@ class Actions:
             if one.result == "done" and not is_struck:
                 yield f"the fencing of {one.node} at {one.time:.0f} is 'done', but no device has done it"
             others = nodes - {one.node}
-            if one.result == "unknown" and not any(self.has_died(node, one.time, one.time + 4 * TIMEOUT) for node in others):
+            if one.result == "unknown" and not any(
+                self.has_died(node, one.time, one.time + 4 * TIMEOUT) for node in others
+            ):
                 yield f"the fencing of {one.node} at {one.time:.0f} is 'unknown', but no other node has died"
 
     def fits(self, call: Span, listed: Listed) -> bool:
