@@ -178,18 +178,6 @@ impl Snapshot<'_> {
         self
     }
 
-    /// The status that [`Self::with_all_failures`] would have. The snapshot can still be scheduled.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn status_with_all_failures(&mut self) -> crate::report::document::ClusterStatus {
-        let mut unheeded = self.run.cluster.all_resources();
-        unheeded.retain(|&id| self.run[id].has_unheeded_failure && !self.run[id].failed);
-        unheeded.iter().for_each(|&id| self.run[id].failed = true);
-        let status = self.status();
-        unheeded.iter().for_each(|&id| self.run[id].failed = false);
-        status
-    }
-
     /// The remote nodes that the cluster doesn't connect to before its maintenance ends.
     #[doc(hidden)]
     #[must_use]

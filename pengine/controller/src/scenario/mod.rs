@@ -17,6 +17,7 @@ mod read;
 mod split;
 mod step;
 mod why_not;
+mod why_not_there;
 
 use pengine::Cib;
 

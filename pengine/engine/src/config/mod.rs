@@ -37,7 +37,9 @@ use std::time::Duration;
 use crate::analysis::check::{Finding, check};
 use crate::cib::storable::check_element;
 use crate::cib::{Cib, ElementRef};
-use crate::{Settings, Snapshot, crm_language};
+use crate::crm_language;
+use crate::model::Settings;
+use crate::schedule::Snapshot;
 
 #[doc(hidden)]
 pub use crate::analysis::fence_devices::CALLER_DEVICE;
@@ -146,7 +148,8 @@ impl<'de> serde::Deserialize<'de> for Config {
     fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let read = |text: String| {
             let config = Self::of(Self::without_state(&Cib::parse(text)?))?;
-            let is_refused = |finding: &&Finding| error::is_error(finding) && finding.code != crate::check::Code::RunsNowhere;
+            let is_refused =
+                |finding: &&Finding| error::is_error(finding) && finding.code != crate::analysis::check::Code::RunsNowhere;
             ConfigError::of_findings(config.warnings().iter().filter(is_refused)).map(|()| config)
         };
         read(String::deserialize(deserializer)?).map_err(serde::de::Error::custom)

@@ -11,6 +11,18 @@ impl Snapshot<'_> {
         ClusterStatus::of(&mut self.run, StatusOptions { pending: true, attributes: true, failures: true })
     }
 
+    /// The status that [`Self::with_all_failures`] would have. The snapshot can still be scheduled.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn status_with_all_failures(&mut self) -> ClusterStatus {
+        let mut unheeded = self.run.cluster.all_resources();
+        unheeded.retain(|&id| self.run[id].has_unheeded_failure && !self.run[id].failed);
+        unheeded.iter().for_each(|&id| self.run[id].failed = true);
+        let status = self.status();
+        unheeded.iter().for_each(|&id| self.run[id].failed = false);
+        status
+    }
+
     /// Writes the state of nodes and resources below a title, in the format of `crm_simulate`.
     pub fn write_status(&mut self, page: &mut Page, title: &str, options: StatusOptions) {
         report::restrictions(page, &self.run);
