@@ -596,7 +596,7 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
         executor,
         alerts,
         runtime,
-        action_log: (options.inputs > 0).then(|| ActionLogWriter::start(archive.folder().to_owned())),
+        action_log: (options.inputs > 0).then(|| ActionLogWriter::start(archive.folder())),
         disk: Disk::start_with(store, archive, inbox.clone(), pacemaker_file.map(|file| (file, cib.to_xml()))),
         network,
         sbd: pacemaker_sockets.as_ref().map(|sockets| sockets.sbd().clone()),

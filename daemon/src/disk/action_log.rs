@@ -3,12 +3,12 @@
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write as _};
 use std::os::unix::fs::OpenOptionsExt as _;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
 use std::time::{Duration, Instant};
 
 use pengine::history::LogEntry;
-use pengine_host::pacemaker::{ACTION_LOG_PREFIX, ACTION_LOG_SUFFIX};
+use pengine_host::pacemaker::{ACTION_LOG_PREFIX, ACTION_LOG_SUFFIX, action_log_folder};
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::{error, warn};
 
@@ -33,7 +33,8 @@ pub(crate) struct ActionLogWriter {
 }
 
 impl ActionLogWriter {
-    pub(crate) fn start(folder: PathBuf) -> Self {
+    pub(crate) fn start(inputs: &Path) -> Self {
+        let folder = action_log_folder(inputs);
         let (batches, waiting) = mpsc::sync_channel(MOST_WAITING);
         Self { batches, writing: spawn_blocking(move || write_all(&folder, &waiting)) }
     }
@@ -75,6 +76,9 @@ fn write_all(folder: &Path, waiting: &Receiver<Vec<LogEntry>>) {
 
 /// Writes some entries and what comes until a time, and syncs that. The file is opened each time, because somebody may have deleted it.
 fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<Vec<LogEntry>>, end: Instant) -> io::Result<()> {
+    if !folder.try_exists()? {
+        folder::create(folder, folder::Access::Owner)?;
+    }
     check_room(folder)?;
     let mut file = open_newest(folder)?;
     loop {

@@ -66,8 +66,8 @@ fn file_of(path: &Path, modified: i64, bytes: &[u8]) -> InputFile {
 
 /// The files of the action log that reach into the span of time, packed, the newest first. They come with the first page.
 fn action_logs(inputs: &Path, selection: Selection) -> io::Result<Vec<InputFile>> {
-    let mut files = Vec::new();
-    for (_, path) in folder::numbered(inputs, ACTION_LOG_PREFIX)?.into_iter().rev() {
+    let (mut files, folder) = (Vec::new(), pengine_host::pacemaker::action_log_folder(inputs));
+    for (_, path) in unless_rotated(folder::numbered(&folder, ACTION_LOG_PREFIX))?.into_iter().flatten().rev() {
         let Some(modified) = unless_rotated(fs::metadata(&path))?.map(|file| file.mtime()) else { continue };
         if selection.since.is_some_and(|since| modified < since) {
             break;

@@ -269,7 +269,7 @@ impl Report {
 
     /// Adds what a folder has, and notes the folders in it.
     fn search(&mut self, folder: &Path, folders: &mut Vec<PathBuf>) -> io::Result<()> {
-        self.action_logs.extend(action_logs(folder)?);
+        self.action_logs.extend(super::saved_inputs::action_logs_in(folder)?);
         for entry in fs::read_dir(folder)? {
             let entry = entry?;
             // Links are not followed. Reports have many, and they may lead to this machine's own files.

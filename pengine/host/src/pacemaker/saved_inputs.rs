@@ -103,7 +103,7 @@ pub fn saved_inputs(folder: &Path) -> io::Result<Vec<SavedInput>> {
     Ok(found)
 }
 
-/// What comes before the number in the name of a file of the action log. `pengined` keeps these files beside its inputs.
+/// What comes before the number in the name of a file of the action log.
 pub const ACTION_LOG_PREFIX: &str = "actions-";
 /// What comes after that number.
 pub const ACTION_LOG_SUFFIX: &str = ".jsonl";
@@ -115,12 +115,30 @@ pub fn is_action_log(path: &Path) -> bool {
     name.is_some_and(|name| name.starts_with(ACTION_LOG_PREFIX) && name.ends_with(ACTION_LOG_SUFFIX))
 }
 
-/// Reads the files of the action log in a folder, the oldest first.
+/// Where `pengined` keeps the action log that belongs to a folder of inputs. Scripts take each file in that one for an input.
+#[must_use]
+pub fn action_log_folder(inputs: &Path) -> PathBuf {
+    inputs.with_file_name("actions")
+}
+
+/// Reads the action log that belongs to a folder of inputs, the oldest file first. A support bundle has it among the inputs.
 ///
 /// # Errors
 ///
-/// The folder or one of the files can't be read.
-pub fn action_logs(folder: &Path) -> io::Result<Vec<(PathBuf, String)>> {
+/// A folder or one of the files can't be read.
+pub fn action_logs(inputs: &Path) -> io::Result<Vec<(PathBuf, String)>> {
+    let (mut found, inputs) = (action_logs_in(inputs)?, inputs.canonicalize()?);
+    if inputs.ends_with("inputs") {
+        match action_logs_in(&action_log_folder(&inputs)) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+            beside => found.extend(beside?),
+        }
+    }
+    Ok(found)
+}
+
+/// The files of an action log in this very folder.
+pub(super) fn action_logs_in(folder: &Path) -> io::Result<Vec<(PathBuf, String)>> {
     let mut found = Vec::new();
     for entry in fs::read_dir(folder)? {
         let entry = entry?;

@@ -77,6 +77,8 @@ for directory in /var/lib/pengine/inputs /var/lib/pacemaker/pengine; do
   find "$directory/" -maxdepth 1 -type f -name 'pe-*' ! -name '*.last' -printf '%T@ %p\n' | sort -n |
     awk -v since="$since" -v until="$until" '$1 < since { early[++count] = $2; next } $1 < until + 1 || late++ < 3 { print $2 }
       END { for (at = count - 2; at <= count; at++) if (at > 0) print early[at] }' | xargs -r cp -p -t "${directory##*/}"
-  find "$directory/" -maxdepth 1 -type f -name 'actions-*.jsonl' -newermt "@$since" -exec cp -p -t "${directory##*/}" {} +
 done
+if [ -d /var/lib/pengine/actions ] && [ -d inputs ]; then
+  find /var/lib/pengine/actions/ -maxdepth 1 -type f -name 'actions-*.jsonl' -newermt "@$since" -exec cp -p -t inputs {} +
+fi
 tar -cf - .
