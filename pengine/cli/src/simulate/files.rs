@@ -1,7 +1,7 @@
 //! The files that `pengine simulate` saves.
 
 use std::fmt;
-use std::io::{self, Write as _};
+use std::io;
 use std::path::{Path, PathBuf};
 
 use pengine::simulate::{Session, Shortcuts};
@@ -54,7 +54,7 @@ impl OutputFile {
 
 impl fmt::Write for OutputFile {
     fn write_str(&mut self, text: &str) -> fmt::Result {
-        let result = self.file.as_file().write_all(text.as_bytes());
+        let result = self.file.append(text.as_bytes());
         self.written.insert(result).as_ref().copied().map_err(|_| fmt::Error)
     }
 }

@@ -45,15 +45,12 @@ pub fn write_dot(run: &SchedulerState<'_>, selection: &Selection, options: DotOp
     let mut out = Chunks::new(out);
     out.text.push_str(" digraph \"g\" {\n");
     for id in actions().rev() {
-        let Some((style, color, font)) = style_of(run, selection, id, options) else { continue };
-        push_all(
-            &mut out.text,
-            ["\"", names.get(id), "\" [ style=", style, " color=\"", color, "\" fontcolor=\"", font, "\"]\n"],
-        );
+        let Some(style) = style_of(run, selection, id, options) else { continue };
+        push_all(&mut out.text, ["\"", names.get(id), style]);
         out.pass_on()?;
     }
     for (first, then, style) in actions().rev().flat_map(edges_to) {
-        push_all(&mut out.text, ["\"", names.get(first), "\" -> \"", names.get(then), "\" [ style = ", style, "]\n"]);
+        push_all(&mut out.text, ["\"", names.get(first), "\" -> \"", names.get(then), style]);
         out.pass_on()?;
     }
     out.text.push_str("}\n");
@@ -79,43 +76,48 @@ impl Names {
         Ok(names)
     }
 
+    #[inline]
     fn get(&self, id: ActionId) -> &str {
         let start = id.index().checked_sub(1).map_or(0, |before| self.ends[before]);
         &self.text[start..self.ends[id.index()]]
     }
 }
 
-/// Style, colour and font colour of an action; `None` if it isn't shown (GRAPH-59).
-fn style_of(
-    run: &SchedulerState<'_>,
-    selection: &Selection,
-    id: ActionId,
-    options: DotOptions,
-) -> Option<(&'static str, &'static str, &'static str)> {
-    let action = &run[id];
-    let font = if action.pseudo { "orange" } else { "black" };
-    if selection.in_graph.get(id.index()).copied().unwrap_or(false) {
-        return Some(("bold", "green", font));
-    }
-    if action.resource.is_some_and(|resource| !run[resource].managed) {
-        return options.all_actions.then_some(("dashed", "red", "purple"));
-    }
-    if action.optional {
-        return options.all_actions.then_some(("dashed", "blue", font));
-    }
-    Some(("dashed", "red", font))
+/// The rest of an action's line behind its name.
+macro_rules! style {
+    ($style:literal, $color:literal, $font:literal) => {
+        concat!("\" [ style=", $style, " color=\"", $color, "\" fontcolor=\"", $font, "\"]\n")
+    };
+    ($style:literal, $color:literal, font of $action:expr) => {
+        if $action.pseudo { style!($style, $color, "orange") } else { style!($style, $color, "black") }
+    };
 }
 
-/// The style of an edge: bold if the transition uses it, else dashed; `None` if it isn't shown (GRAPH-60).
+/// Style, colour and font colour of an action; `None` if it isn't shown (GRAPH-59).
+fn style_of(run: &SchedulerState<'_>, selection: &Selection, id: ActionId, options: DotOptions) -> Option<&'static str> {
+    let action = &run[id];
+    if selection.in_graph.get(id.index()).copied().unwrap_or(false) {
+        return Some(style!("bold", "green", font of action));
+    }
+    if action.resource.is_some_and(|resource| !run[resource].managed) {
+        return options.all_actions.then_some(style!("dashed", "red", "purple"));
+    }
+    if action.optional {
+        return options.all_actions.then_some(style!("dashed", "blue", font of action));
+    }
+    Some(style!("dashed", "red", font of action))
+}
+
+/// The rest of an edge's line: bold if the transition uses it, else dashed; `None` if it isn't shown (GRAPH-60).
 fn edge_style(input: &Input, both_shown: bool, options: DotOptions) -> Option<&'static str> {
     if input.used {
-        return Some("bold");
+        return Some("\" [ style = bold]\n");
     }
     if input.kinds.is_empty() {
         return None;
     }
     let dashed = both_shown && input.kinds != OrderingKinds::LOAD || options.all_actions;
-    dashed.then_some("dashed")
+    dashed.then_some("\" [ style = dashed]\n")
 }
 
 /// Writes the name of an action: its key, its node, and its number if wanted (GRAPH-61).

@@ -7,7 +7,7 @@ use petgraph::Direction::Incoming;
 use smol_str::{SmolStr, SmolStrBuilder};
 
 use crate::actions::meta;
-use crate::model::{Action, ActionId, Cluster, NodeId, ResourceId, SchedulerState, Task};
+use crate::model::{Action, ActionId, ActionKey, Cluster, NodeId, ResourceId, SchedulerState, Task};
 
 use super::ElementKind;
 use super::attributes::{Attributes, Name, collect};
@@ -75,6 +75,10 @@ pub(super) struct ElementBody<'a> {
     pub maintenance: Option<Vec<(&'a str, bool)>>,
 }
 
+/// All that the operation and the key of an action are made of.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Subject(ResourceId, ActionKey, Task);
+
 /// Builds the element of one action.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct ElementWriter<'r, 'c> {
@@ -114,14 +118,25 @@ impl<'r, 'c> ElementWriter<'r, 'c> {
 
     /// Hands over the element's attributes in order. Each value comes in pieces, so that a writer needs no memory for it.
     pub fn names(self, with_lock: bool, mut add: impl FnMut(&'static str, &[&str])) {
-        let Self { run, id, .. } = self;
-        let action = &run[id];
-        let mut digits = itoa::Buffer::new();
-        if action.task == Task::LrmDelete {
+        self.number_names(&mut add);
+        self.operation_names(&mut add);
+        self.node_names(&mut add);
+        self.lock_names(with_lock, &mut add);
+    }
+
+    /// The first part of these attributes.
+    pub fn number_names(self, mut add: impl FnMut(&'static str, &[&str])) {
+        if self.run[self.id].task == Task::LrmDelete {
             add("mode", &["cib"]);
         }
-        add("id", &[digits.format(number(id))]);
-        add("operation", &[run.cluster.tasks.name(action.task)]);
+        add("id", &[itoa::Buffer::new().format(number(self.id))]);
+    }
+
+    /// The second part. It is the same for all actions with the same [`Subject`].
+    pub fn operation_names(self, mut add: impl FnMut(&'static str, &[&str])) {
+        let Self { run, id, .. } = self;
+        add("operation", &[run.cluster.tasks.name(run[id].task)]);
+        let mut digits = itoa::Buffer::new();
         let key = key_pieces(run, id, &mut digits);
         match self.history_key() {
             Some(shown) => {
@@ -130,16 +145,36 @@ impl<'r, 'c> ElementWriter<'r, 'c> {
             }
             None => add("operation_key", &key),
         }
-        if let Some(node) = self.node() {
-            add("on_node", &[&run[node].name]);
-            add("on_node_uuid", &[&run[node].id]);
-            if let Some(router) = self.router(node) {
-                add("router_node", &[&run[router].name]);
-            }
+    }
+
+    /// The third part. It is the same for all actions with the same [`Self::cluster_node`].
+    pub fn node_names(self, mut add: impl FnMut(&'static str, &[&str])) {
+        let (run, Some(node)) = (self.run, self.node()) else { return };
+        add("on_node", &[&run[node].name]);
+        add("on_node_uuid", &[&run[node].id]);
+        if let Some(router) = self.router(node) {
+            add("router_node", &[&run[router].name]);
         }
+    }
+
+    /// The last part.
+    pub fn lock_names(self, with_lock: bool, mut add: impl FnMut(&'static str, &[&str])) {
         if with_lock && let Some(since) = self.lock_time() {
-            add(SHUTDOWN_LOCK, &[digits.format(since)]);
+            add(SHUTDOWN_LOCK, &[itoa::Buffer::new().format(since)]);
         }
+    }
+
+    /// What the element's operation and key are made of. There is nothing for an action with a name of its own, or for a resource that has
+    /// another name in the operation history.
+    pub fn subject(self) -> Option<Subject> {
+        let (run, action) = (self.run, &self.run[self.id]);
+        let resource = action.resource.filter(|&resource| action.name.is_none() && run[resource].history_name.is_none())?;
+        Some(Subject(resource, action.key, action.task))
+    }
+
+    /// The node that the element names, unless another node has to forward the action.
+    pub fn cluster_node(self) -> Option<NodeId> {
+        self.node().filter(|&node| !self.run[node].is_remote_kind())
     }
 
     /// The operation key that the graph shows.

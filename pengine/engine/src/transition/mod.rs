@@ -10,6 +10,7 @@ mod graph;
 mod header;
 mod order;
 mod probe_text;
+mod repeated_names;
 #[cfg(feature = "serde")]
 mod serialize;
 mod work;

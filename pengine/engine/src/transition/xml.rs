@@ -16,6 +16,7 @@ use super::chunks::Chunks;
 use super::element::{ElementBody, ElementWriter};
 use super::graph::SHUTDOWN_LOCK;
 use super::probe_text::ProbeText;
+use super::repeated_names::RepeatedNames;
 
 /// The graph of the selected actions as XML text. It equals [`Transition::to_xml`], but doesn't build a [`Transition`].
 pub(crate) fn graph(run: &SchedulerState<'_>, selection: &Selection) -> String {
@@ -92,7 +93,7 @@ trait Tag: Copy {
     fn element_kind(self) -> ElementKind;
 
     /// Writes the attributes. The lock time is left out among inputs.
-    fn write_names(self, with_lock: bool, out: &mut String) -> fmt::Result;
+    fn write_names(self, with_lock: bool, repeated: &mut RepeatedNames, out: &mut String) -> fmt::Result;
 }
 
 impl Tag for &GraphAction {
@@ -100,7 +101,7 @@ impl Tag for &GraphAction {
         self.kind
     }
 
-    fn write_names(self, with_lock: bool, out: &mut String) -> fmt::Result {
+    fn write_names(self, with_lock: bool, _: &mut RepeatedNames, out: &mut String) -> fmt::Result {
         let mut names = self.attributes.iter().filter(|(name, _)| with_lock || *name != SHUTDOWN_LOCK);
         names.try_for_each(|(name, value)| write_attribute(out, name, value))
     }
@@ -111,20 +112,8 @@ impl Tag for ElementWriter<'_, '_> {
         self.kind()
     }
 
-    fn write_names(self, with_lock: bool, out: &mut String) -> fmt::Result {
-        // Inlined, each name is a constant, and is copied without a call.
-        self.names(
-            with_lock,
-            #[inline(always)]
-            |name, pieces| {
-                out.push(' ');
-                out.push_str(name);
-                out.push_str("=\"");
-                // Writing into a string can't fail.
-                pieces.iter().filter(|piece| !piece.is_empty()).for_each(|piece| _ = write_escaped(out, piece));
-                out.push('"');
-            },
-        );
+    fn write_names(self, with_lock: bool, repeated: &mut RepeatedNames, out: &mut String) -> fmt::Result {
+        repeated.write(self, with_lock, out);
         Ok(())
     }
 }
@@ -145,6 +134,7 @@ impl Details {
 /// Writes a graph, synapse by synapse.
 struct GraphWriter<'o> {
     out: Chunks<'o>,
+    repeated: RepeatedNames,
     synapses: usize,
     empty: bool,
 }
@@ -157,7 +147,7 @@ impl<'o> GraphWriter<'o> {
             write_attribute(&mut out.text, name, value)?;
         }
         out.text.push_str(if empty { "/>\n" } else { ">\n" });
-        Ok(Self { out, synapses: 0, empty })
+        Ok(Self { out, repeated: RepeatedNames::default(), synapses: 0, empty })
     }
 
     fn end(mut self) -> fmt::Result {
@@ -183,7 +173,7 @@ impl<'o> GraphWriter<'o> {
         }
         out.push_str("\">\n    <action_set>\n      <");
         out.push_str(action.element_kind().as_str());
-        action.write_names(true, out)?;
+        action.write_names(true, &mut self.repeated, out)?;
         if let Some(write_children) = children {
             out.push_str(">\n");
             write_children(out)?;
@@ -193,13 +183,13 @@ impl<'o> GraphWriter<'o> {
             out.push('/');
         }
         out.push_str(">\n    </action_set>\n");
-        write_inputs(inputs, out)?;
+        write_inputs(inputs, &mut self.repeated, out)?;
         self.out.pass_on()
     }
 }
 
 /// Writes the inputs of a synapse, and its end.
-fn write_inputs(inputs: impl Iterator<Item = impl Tag>, out: &mut String) -> fmt::Result {
+fn write_inputs(inputs: impl Iterator<Item = impl Tag>, repeated: &mut RepeatedNames, out: &mut String) -> fmt::Result {
     let mut inputs = inputs.peekable();
     if inputs.peek().is_none() {
         return out.write_str("    <inputs/>\n  </synapse>\n");
@@ -208,7 +198,7 @@ fn write_inputs(inputs: impl Iterator<Item = impl Tag>, out: &mut String) -> fmt
     for input in inputs {
         out.push_str("      <trigger>\n        <");
         out.push_str(input.element_kind().as_str());
-        input.write_names(false, out)?;
+        input.write_names(false, repeated, out)?;
         out.push_str("/>\n      </trigger>\n");
     }
     out.write_str("    </inputs>\n  </synapse>\n")

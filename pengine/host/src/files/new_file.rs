@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 use std::fs::{self, File, OpenOptions, Permissions};
-use std::io::{self, BufWriter, ErrorKind, Write};
+use std::io::{self, BufWriter, ErrorKind, Seek as _, Write};
 use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, PermissionsExt as _, fchown};
 use std::path::{Path, PathBuf};
 
@@ -120,6 +120,19 @@ impl NewFile {
     #[must_use]
     pub fn as_file(&self) -> &File {
         &self.file
+    }
+
+    /// Adds a large part to the temporary file, before [`NewFile::write`] completes it.
+    ///
+    /// # Errors
+    ///
+    /// If it can't be written.
+    #[doc(hidden)]
+    pub fn append(&mut self, part: &[u8]) -> io::Result<()> {
+        // Ext4 writes a file without reserved space to the disk while it is renamed. If there is no space, the writing says so.
+        let end = self.file.stream_position()?;
+        let _ = fallocate(&self.file, FallocateFlags::KEEP_SIZE, end, part.len() as u64);
+        self.file.write_all(part)
     }
 
     /// Writes the text and replaces the old file.

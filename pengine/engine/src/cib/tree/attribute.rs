@@ -36,6 +36,17 @@ impl Tree {
         if attribute.name == LARGE { self.large(attribute).0 == name } else { usize::from(attribute.name) == name.index() }
     }
 
+    /// Finds the attribute with this name in the list of an element.
+    #[inline]
+    pub(super) fn attribute_named(&self, list: &[Attribute], name: NameId) -> Option<Attribute> {
+        let mut list = list.iter().copied();
+        if self.large_attributes.is_empty() {
+            list.find(|attribute| usize::from(attribute.name) == name.index())
+        } else {
+            list.find(|&attribute| self.has_name(attribute, name))
+        }
+    }
+
     /// Returns the name and the value of an attribute.
     #[inline]
     pub(super) fn parts(&self, attribute: Attribute) -> (NameId, Span) {

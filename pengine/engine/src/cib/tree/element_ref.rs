@@ -1,6 +1,7 @@
 //! The methods of [`ElementRef`], which read elements.
 
 use super::attribute::Attribute;
+use super::names::NameId;
 use super::{Element, ElementId, ElementRef, NO_ELEMENT, Tree};
 
 impl std::fmt::Debug for ElementRef<'_> {
@@ -41,10 +42,14 @@ impl<'t> ElementRef<'t> {
 
     /// Returns the value of an attribute. An empty value is a value too (CIB-4).
     #[must_use]
-    #[inline]
+    // Most names are constants. Inlined, their place in the table is one too, and they are compared without a call.
+    #[inline(always)]
     pub fn attr(self, name: &str) -> Option<&'t str> {
-        let name = self.tree.names.find(name)?;
-        let &attribute = self.list().iter().find(|&&attribute| self.tree.has_name(attribute, name))?;
+        self.value_of(self.tree.names.find(name)?)
+    }
+
+    fn value_of(self, name: NameId) -> Option<&'t str> {
+        let attribute = self.tree.attribute_named(self.list(), name)?;
         Some(self.tree.read(&self.tree.parts(attribute).1))
     }
 

@@ -47,7 +47,7 @@ impl NameId {
 
 impl Names {
     /// Finds a name.
-    #[inline]
+    #[inline(always)]
     pub fn find(&self, name: &str) -> Option<NameId> {
         let &first = self.places.get(place(name)).filter(|&&first| first != EMPTY)?;
         let first = NameId(first);
@@ -105,7 +105,7 @@ impl Names {
 }
 
 /// A place that only a few of the usual names share.
-#[inline]
+#[inline(always)]
 fn place(name: &str) -> usize {
     let [first, last] =
         [name.as_bytes().first(), name.as_bytes().last()].map(|byte| usize::from(byte.copied().unwrap_or_default()));

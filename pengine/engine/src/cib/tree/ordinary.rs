@@ -169,7 +169,12 @@ impl<'t> Reader<'t> {
     /// Reads the begin of an attribute up to its value, if it is written as usual and has the usual name behind the previous one.
     fn read_usual_name(&mut self, previous: NameId) -> Option<NameId> {
         let usual = self.next_names.get(previous.index()).copied().flatten()?;
-        self.rest = self.rest.strip_prefix(self.tree.names.begin_of_attribute(usual)?)?;
+        let begin = self.tree.names.begin_of_attribute(usual)?;
+        let (found, rest) = self.rest.split_at_checked(begin.len())?;
+        if !are_same(found, begin) {
+            return None;
+        }
+        self.rest = rest;
         Some(usual)
     }
 
@@ -312,6 +317,21 @@ fn ordinary_length(text: &[u8], quote: u8) -> usize {
 
 fn is(byte: u8, class: u8) -> bool {
     CLASSES[usize::from(byte)] & class != 0
+}
+
+/// Compares two texts of the same length. Short ones are compared by their two ends, which needs no call of `memcmp`.
+#[inline]
+fn are_same(one: &[u8], other: &[u8]) -> bool {
+    fn by_ends<const LENGTH: usize>(one: &[u8], other: &[u8]) -> bool {
+        one.first_chunk::<LENGTH>() == other.first_chunk() && one.last_chunk::<LENGTH>() == other.last_chunk()
+    }
+    debug_assert_eq!(one.len(), other.len());
+    match one.len() {
+        4..8 => by_ends::<4>(one, other),
+        8..16 => by_ends::<8>(one, other),
+        16..32 => by_ends::<16>(one, other),
+        _ => one == other,
+    }
 }
 
 #[cfg(test)]
