@@ -87,7 +87,7 @@ fn a_replica_that_its_agent_does_not_offer_is_no_takeover() {
 #[test]
 fn a_clone_without_a_primary_does_not_pass() {
     let told = Told::about_case("audit --attribute master-db=-INFINITY", "primary-on-one-node.crm");
-    told.has(1, &["1 service without a primary", "* db has no primary\n"]);
+    told.has(1, &["1 resource without a primary", "* db has no primary\n"]);
     let standby_site = "primitive db Stateful op monitor interval=10s\nclone dbs db meta promotable=true target-role=Unpromoted";
     Told::about_three("audit", standby_site).has(0, &[]);
 }
@@ -233,11 +233,11 @@ fn a_site_without_state_has_its_tickets() {
 #[test]
 fn an_excerpt_gets_nodes_and_fencing_by_options() {
     let told = Told::about_case("audit", "excerpt.crm");
-    told.has(1, &["FAILED: no service is running", "--nodes", "--assume-fencing"]);
+    told.has(1, &["FAILED: no resource is running", "--nodes", "--assume-fencing"]);
     let told = Told::about_case("audit --nodes a,b --assume-fencing", "excerpt.crm");
-    told.has(0, &["PASSED", "2 services"]);
+    told.has(0, &["PASSED", "2 resources"]);
     assert_eq!(told.messages, "");
-    Told::about_three("audit", "").has(1, &["FAILED: no service is running"]);
+    Told::about_three("audit", "").has(1, &["FAILED: no resource is running"]);
 }
 
 #[test]

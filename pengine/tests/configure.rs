@@ -208,6 +208,42 @@ fn the_commands_of_the_tutorial_build_the_web_service() {
     assert_eq!(started, ["address", "pages", "httpd"], "{plan}");
 }
 
+/// Each example in the help of a command works on a configuration that has what the examples name.
+#[test]
+fn each_command_has_examples_that_work() {
+    const BASE: &str = "primitive vip ocf:site:Address params ip=192.0.2.10 cidr_netmask=24 op monitor interval=10s
+        primitive server ocf:site:Server\nprimitive pages ocf:site:Mount\nprimitive store ocf:site:Store
+        primitive db ocf:site:Database\nclone dbs db meta promotable=true
+        primitive ipmi stonith:fence_ipmilan\nprimitive pdu stonith:fence_apc\nrole viewer read xpath:/cib";
+    let scratch = Scratch::new("pacemaker-4.0");
+    fs::write(scratch.folder.path().join("web.crm"), BASE).unwrap();
+    scratch.ok(&["load", "update", "web.crm"]);
+    let (base, overview) = (scratch.text(), scratch.ok(&["--help"]));
+    let listed = overview.split("Options:").next().unwrap().lines().filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
+    let names: Vec<&str> = listed.collect();
+    assert!(names.len() > 30, "{overview}");
+    for name in names {
+        let help = scratch.ok(&[name, "--help"]);
+        assert_eq!(help.contains("[WORD]..."), help.contains(&format!("Syntax:\n  {name} ")), "{help}");
+        let examples: Vec<&str> = help.lines().filter_map(|line| line.strip_prefix("    pengine configure ")).collect();
+        assert!(!examples.is_empty(), "{help}");
+        for example in examples {
+            fs::write(scratch.cib(), &base).unwrap();
+            let parts = example.split('\'').enumerate();
+            let mut words: Vec<&str> = parts
+                .flat_map(|(index, part)| if index % 2 == 1 { vec![part] } else { part.split_whitespace().collect() })
+                .collect();
+            match name {
+                // These need a running cluster or an editor, or judge the configuration, so only their words are checked.
+                "log" | "diff" | "undo" | "edit" | "verify" => words.push("--help"),
+                "modgroup" => drop(scratch.ok(&["group", "web", "vip", "server"])),
+                _ => {}
+            }
+            scratch.ok(&words);
+        }
+    }
+}
+
 /// The real crmsh shows the same text for a file that pengine wrote.
 #[test]
 fn crmsh_reads_what_is_written() {

@@ -37,7 +37,7 @@ Exit status: 0 if the cluster settles in every scenario and each resource surviv
 (but 0 with --output-as=prometheus), 64 for wrong usage, 65 if the file can't be read, 74 if the output can't be written,
 78 if the file is not a usable CIB.";
 
-/// Simulate failures of nodes and resources, and show which services survive
+/// Simulate failures of nodes and resources, and show which resources survive
 ///
 /// The scenarios are: a node fails, a node goes into standby, a resource fails, its stop fails, its start fails on all nodes, the cluster
 /// loses quorum. The audit first carries out the current plan on a copy of the cluster. Each scenario starts from the result, and runs
@@ -92,7 +92,7 @@ enum Format {
     Text,
     /// JSON for programs
     Json,
-    /// Metrics that say whether each service would survive the loss of each node
+    /// Metrics that say whether each resource would survive the loss of each node
     Prometheus,
 }
 
@@ -126,7 +126,7 @@ fn node_name(text: &str) -> Result<String, &'static str> {
 enum Part {
     /// Failures and standby of nodes, and the loss of quorum
     Nodes,
-    /// Failures of services
+    /// Failures of resources
     Services,
 }
 

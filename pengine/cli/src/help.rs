@@ -33,6 +33,10 @@ const TIPS: &[(&str, &str)] = &[
     ("quorum", "'pengine status' shows whether the cluster has quorum"),
     ("maintenance", "'pengine property maintenance-mode=true' puts the whole cluster in maintenance mode"),
     ("update", "'pengine resource param RESOURCE NAME=VALUE' changes a parameter"),
+    (
+        "defaults",
+        "'pengine configure rsc_defaults NAME=VALUE' sets a default for all resources, and 'op_defaults' for all operations",
+    ),
     ("ra", "'pengine agent list' lists the agents"),
     ("describe", "'pengine agent show AGENT' describes an agent"),
 ];

@@ -38,6 +38,9 @@ pub struct Forecast {
     /// The primitives whose actions follow a fencing or a connection attempt that is under way, with or without the change.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unrelated: Vec<String>,
+    /// The other primitives that have the same actions without the change, because the cluster is already working on them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub under_way: Vec<String>,
     /// The running primitives that stop before the change removes them. An older daemon doesn't tell.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stopped_first: Option<Vec<String>>,

@@ -30,7 +30,7 @@ pub(super) struct ChangeArgs {
     /// Change nothing, but show what the cluster would do
     #[arg(long, conflicts_with = "wait")]
     dry_run: bool,
-    /// Change nothing if that would stop, restart, move or demote a service that the command doesn't name
+    /// Change nothing if that would stop, restart, move or demote a resource that the command doesn't name
     #[arg(long)]
     no_interruption: bool,
     /// Make the change although it has errors, or there is no quorum; without quorum it can be lost
@@ -117,6 +117,22 @@ impl Submission {
         )
     }
 
+    /// The mode that the command has put a node or a resource in. The effect doesn't show it if nothing has to move.
+    fn new_modes(&self) -> String {
+        let line = |change: &Change| {
+            let (name, mode) = match change {
+                Change::Node { node, change: NodeChange::Standby { on: true } } => (node, "in standby"),
+                Change::Node { node, change: NodeChange::Standby { on: false } } => (node, "out of standby"),
+                Change::Node { node, change: NodeChange::Maintenance { on: true } } => (node, "in maintenance"),
+                Change::Node { node, change: NodeChange::Maintenance { on: false } } => (node, "out of maintenance"),
+                Change::Resource { resource, change: ResourceChange::Unmanage } => (resource, "unmanaged"),
+                _ => return None,
+            };
+            Some(format!("{name} is now {mode}\n"))
+        };
+        parts_of(&self.goal).iter().filter_map(line).collect()
+    }
+
     /// The same, with the resources that the command names.
     pub(super) fn naming(self, named: &[String]) -> Self {
         Self { named: named.to_vec(), ..self }
@@ -168,6 +184,9 @@ pub(super) struct Saved {
     pub(super) effect: Option<String>,
     #[serde(skip)]
     pub(super) is_same: bool,
+    /// A line for each node or resource whose mode has changed.
+    #[serde(skip)]
+    modes: String,
 }
 
 impl ChangeArgs {
@@ -241,7 +260,7 @@ impl ChangeArgs {
         let done = if self.wait.is_wanted() { "saved and carried out" } else { "saved" };
         let effect = saved.effect.as_ref().map_or_else(String::new, |effect| format!("{effect}\n"));
         let version = format!("The change is {done}; the CIB is at version {}\n", saved.version);
-        daemon.show(|_| if saved.is_same { effect } else { effect + &version }, saved)
+        daemon.show(|_| if saved.is_same { effect } else { format!("{}{effect}{version}", saved.modes) }, saved)
     }
 
     /// Makes a change, and waits for it if the user wants that.
@@ -285,7 +304,8 @@ impl ChangeArgs {
             print_warning(format_args!("after this change, {miss}"));
         }
         let is_same = forecast.as_ref().is_some_and(|forecast| change.changes_nothing(forecast));
-        Ok(Saved { version, is_same, effect: forecast.map(|forecast| change.effect(&forecast, after.as_ref())) })
+        let effect = forecast.map(|forecast| change.effect(&forecast, after.as_ref()));
+        Ok(Saved { version, effect, is_same, modes: change.new_modes() })
     }
 
     /// What the daemon can't tell from an edit of the configuration alone.
@@ -342,7 +362,7 @@ impl ChangeArgs {
 }
 
 /// Fails unless the user agrees. Without a terminal, the answer is yes.
-pub(super) fn confirm(question: &str, yes: bool) -> Result<(), CommandError> {
+pub(crate) fn confirm(question: &str, yes: bool) -> Result<(), CommandError> {
     let agrees = yes || !io::stdin().is_terminal() || !io::stderr().is_terminal() || ask(question, false)?;
     if agrees { Ok(()) } else { Err(CommandError::new(exit_status::FAILED, "nothing was changed")) }
 }

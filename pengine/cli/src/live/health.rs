@@ -27,7 +27,7 @@ pub(super) struct StatusReport {
     /// What is no problem, but good to know.
     notes: Vec<Problem>,
     #[serde(skip)]
-    verdict: Verdict,
+    pub(super) verdict: Verdict,
     #[serde(skip)]
     outline: Outline,
     /// The state as the daemon has sent it, with the last known roles.
@@ -72,7 +72,7 @@ impl StatusReport {
     pub(super) fn headline(&self) -> (Tone, String) {
         let offline: Vec<&str> = self.status.nodes.iter().filter(|node| !node.online).map(|node| node.name.as_str()).collect();
         let lacks_replica = |issue: &Issue| matches!(issue.what, IssueKind::OutdatedReplicas { .. });
-        let (tone, text) = match (self.verdict.problems().count(), self.status.transition.state) {
+        let (tone, text) = match (self.verdict.distinct_problems().len(), self.status.transition.state) {
             (count @ 1.., _) => return (Tone::Bad, format!("The cluster has {}.", counted(count, "problem"))),
             _ if self.is_local_copy() => {
                 (Tone::Bad, "The coordinator (DC) can't be reached at the moment, so this status may be out of date.")
@@ -110,7 +110,8 @@ impl StatusReport {
     pub(super) fn problems(&self, palette: Palette) -> String {
         let Some(health) = &self.health else { return String::new() };
         let notes: String = self.verdict.notes().map(|note| format!("  * {note}\n")).collect();
-        let mut text: String = self.verdict.problems().map(|problem| text(palette, problem, self.socket.as_deref())).collect();
+        let problems = self.verdict.distinct_problems();
+        let mut text: String = problems.iter().map(|problem| text(palette, problem, self.socket.as_deref())).collect();
         if let Some(reason) = &health.local_copy {
             let problem =
                 format!("there may be other problems: {} only has its local copy of the cluster status", self.status.local_node);
@@ -158,7 +159,11 @@ pub(super) fn details(problem: &Issue, socket: Option<&Path>, indent: &str) -> S
     let cause = problem.cause();
     let remedy = problem.remedy.as_ref().map(ToString::to_string).unwrap_or_default();
     let remedy = socket.map_or_else(|| remedy.clone(), |socket| add_socket(&remedy, socket));
-    let details = [("why", cause), ("try", remedy)].into_iter().filter(|(_, detail)| !detail.is_empty());
+    let remedies = match problem.better_remedy() {
+        Some((better, condition)) => [("try", better.to_owned()), (condition, remedy)],
+        None => [("try", remedy), Default::default()],
+    };
+    let details = std::iter::once(("why", cause)).chain(remedies).filter(|(_, detail)| !detail.is_empty());
     details.map(|(label, detail)| format!("{indent}{label}: {detail}\n")).collect()
 }
 

@@ -199,6 +199,11 @@ fn has_come_true(step: &Step, after: &ClusterStatus) -> bool {
 }
 
 fn line_of(forecast: &Forecast, mut steps: Vec<&Step>, tense: Tense) -> String {
+    let planned = steps.len();
+    steps.retain(|step| step.resource.as_ref().is_none_or(|id| !forecast.under_way.contains(id)));
+    if steps.is_empty() && planned > 0 {
+        return "This change adds nothing to the actions that were already under way".to_owned();
+    }
     let homeless = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::StoppedResource);
     let homeless: BTreeSet<&str> = homeless.map(|problem| problem.subject.as_str()).collect();
     let is_stranded =
@@ -250,6 +255,16 @@ mod tests {
         );
         forecast.unrelated.push("worker".to_owned());
         assert!(effect_text(&forecast).starts_with("This change starts, stops and moves nothing. The actions that need far"));
+    }
+
+    #[test]
+    fn a_change_takes_no_credit_for_actions_that_are_under_way() {
+        let steps = ["web", "mail"].map(|id| Step::new(StepKind::Start, Some(id), "n1"));
+        let mut forecast = Forecast::new(steps.into(), Vec::new(), Vec::new());
+        forecast.under_way.push("web".to_owned());
+        assert_eq!(effect_text(&forecast), "mail starts on n1");
+        forecast.under_way.push("mail".to_owned());
+        assert!(effect_text(&forecast).starts_with("This change adds nothing"));
     }
 
     #[test]

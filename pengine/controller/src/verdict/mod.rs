@@ -53,6 +53,27 @@ impl Verdict {
         self.issues.iter().filter(|issue| issue.level == Level::Problem)
     }
 
+    /// The problems for people to read. A failure that is the same on several nodes is listed once, with all of them as its node.
+    #[must_use]
+    pub fn distinct_problems(&self) -> Vec<Issue> {
+        let mut groups: Vec<(&Issue, Vec<&str>)> = Vec::new();
+        for problem in self.problems() {
+            let node = if let IssueKind::Failed { failure, .. } = &problem.what { Some(failure.node.as_str()) } else { None };
+            match groups.iter_mut().find(|(first, _)| is_same_failure(first, problem)) {
+                Some((_, nodes)) => nodes.extend(node),
+                None => groups.push((problem, node.into_iter().collect())),
+            }
+        }
+        let merged = |(first, nodes): (&Issue, Vec<&str>)| {
+            let mut problem = first.clone();
+            if let IssueKind::Failed { failure, .. } = &mut problem.what {
+                failure.node = short_list(nodes.into_iter());
+            }
+            problem
+        };
+        groups.into_iter().map(merged).collect()
+    }
+
     /// What is no problem, but good to know.
     pub fn notes(&self) -> impl Iterator<Item = &Issue> {
         // The resource runs well where it is, but its move will come as a surprise later.
@@ -86,6 +107,19 @@ impl Verdict {
             issue.explanation.clear();
         }
     }
+}
+
+/// Whether two issues are failures that differ only in their nodes and times.
+fn is_same_failure(one: &Issue, other: &Issue) -> bool {
+    let (IssueKind::Failed { failure, aftermath }, IssueKind::Failed { failure: second, aftermath: second_aftermath }) =
+        (&one.what, &other.what)
+    else {
+        return false;
+    };
+    (&failure.resource, &failure.operation, aftermath) == (&second.resource, &second.operation, second_aftermath)
+        && failure.node != second.node
+        && one.remedy == other.remedy
+        && one.cause() == other.cause()
 }
 
 impl Extend<Issue> for Verdict {

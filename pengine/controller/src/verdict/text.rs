@@ -48,6 +48,14 @@ impl Issue {
             _ => String::new(),
         }
     }
+
+    /// What to do in preference to the remedy, if that is only a way around the issue, and the words that introduce the remedy then.
+    #[must_use]
+    pub fn better_remedy(&self) -> Option<(&'static str, &'static str)> {
+        const ADD_DEVICE: &str = "add a fence device. 'pengine agent list stonith' lists the agents, and 'pengine agent show AGENT' has a sample command";
+        (matches!(self.what, IssueKind::NoFenceDevice { .. }) && self.remedy.is_some())
+            .then_some((ADD_DEVICE, "or, only for a test"))
+    }
 }
 
 /// What is wrong, and why.
@@ -232,16 +240,16 @@ fn failure_text(Failure { resource, node, operation, .. }: &Failure, aftermath: 
         Aftermath::Blocked => {
             return format!("{resource} is blocked, because its {operation} on {node} failed. Fix the cause, and then clean up");
         }
-        Aftermath::Ignored => "the failure is ignored",
-        Aftermath::NotPromoted => "is promoted nowhere",
-        Aftermath::Recovering => "is being recovered",
-        Aftermath::Recovered => "runs again",
-        Aftermath::RunsElsewhere => "runs only on other nodes",
-        Aftermath::NotRecovered => "has not recovered",
-        Aftermath::Unknown => "its state is unknown",
-        Aftermath::Down => "does not run",
+        Aftermath::Ignored => "the failure is ignored".to_owned(),
+        Aftermath::NotPromoted => format!("{resource} is promoted nowhere"),
+        Aftermath::Recovering => format!("{resource} is being recovered"),
+        Aftermath::Recovered => format!("{resource} now runs again"),
+        Aftermath::RunsElsewhere => format!("{resource} runs only on other nodes"),
+        Aftermath::NotRecovered => format!("{resource} has not recovered"),
+        Aftermath::Unknown => format!("the state of {resource} is unknown"),
+        Aftermath::Down => format!("{resource} does not run"),
     };
-    format!("{resource} failed on {node} ({operation}), and {now}")
+    format!("the {operation} of {resource} failed on {node}; {now}")
 }
 
 fn shortfall_text(Shortfall { resource, wanted, hindrance }: &Shortfall) -> String {

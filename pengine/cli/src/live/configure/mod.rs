@@ -8,6 +8,7 @@ mod log;
 mod new_resource;
 mod selectors;
 mod short_forms;
+mod syntax;
 
 use std::path::PathBuf;
 
@@ -44,7 +45,7 @@ Examples:
 
 /// Show and change the configuration in the language of 'crm configure'
 #[derive(Debug, Args)]
-#[command(after_help = EXAMPLES)]
+#[command(after_help = EXAMPLES, mut_subcommands = syntax::with_examples)]
 pub(in super::super) struct ConfigureArgs {
     #[command(flatten)]
     pub(super) common: CommonArgs,
@@ -226,7 +227,7 @@ pub(super) struct ResourceArgs {
 /// The words of a command of the language.
 #[derive(Debug, Args)]
 struct WordArgs {
-    /// The rest of the command, as in the language
+    /// The words after the command's name; see the syntax and the examples below
     #[arg(value_name = "WORD", allow_negative_numbers = true)]
     words: Vec<String>,
     #[command(flatten)]
@@ -234,7 +235,7 @@ struct WordArgs {
 }
 
 const FORCE_HELP: &str =
-    "Make the change although it has errors, disturbs a running service, or there is no quorum; without quorum it can be lost";
+    "Make the change although it has errors, disturbs a running resource, or there is no quorum; without quorum it can be lost";
 
 /// Options of all commands that change the configuration.
 #[derive(Debug, Args)]

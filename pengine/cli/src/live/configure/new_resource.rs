@@ -50,8 +50,8 @@ impl NewResource {
                 if is_added {
                     return Ok(text);
                 }
-                let hint = meant.map_or_else(String::new, |meant| format!("; did you mean '{meant}'?"));
-                let reason = format_args!("{id} was not added{hint}; --force adds it anyway");
+                let hint = meant.map_or_else(String::new, |meant| format!(". Did you mean '{meant}'?"));
+                let reason = format_args!("{id} was not added, because its agent can't be used{hint}\n--force adds it anyway");
                 return Err(CommandError::new(status::USAGE, reason));
             }
         };
@@ -61,8 +61,9 @@ impl NewResource {
         };
         if findings.iter().any(is_fatal) {
             findings.iter().for_each(|finding| print_warning(finding.message(&agent)));
-            let reason =
-                format!("{id} was not added; 'pengine agent show {agent}' explains the parameters, and --force adds it anyway");
+            let reason = format!(
+                "{id} was not added, because it lacks a required parameter\n  see: pengine agent show {agent}\n--force adds it anyway"
+            );
             return Err(CommandError::new(status::USAGE, reason));
         }
         if !self.is_bare && resource.child("operations").is_none() {

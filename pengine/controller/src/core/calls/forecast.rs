@@ -47,7 +47,11 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     forecast.killed = stops_with_guests(&core.context, &tried.old.status, &tried.actions);
     forecast.summary.extend(forecast.killed.clone());
     forecast.repairs = repairs(&tried.actions, &tried.views[1], &tried.old.verdict);
-    forecast.unrelated = unrelated(core, &tried.calls, &forecast, &tried.views)?;
+    if !forecast.awaited_remotes.is_empty() || forecast.actions.iter().any(|step| step.action == StepKind::Fence) {
+        forecast.unrelated = unrelated(core, &tried.calls, &forecast, &tried.views)?;
+    } else if core.is_busy() && !forecast.summary.is_empty() {
+        forecast.under_way = unrelated(core, &tried.calls, &forecast, &tried.views)?;
+    }
     forecast.stopped_first = Some(tried.stopped_first());
     forecast.same_configuration = tried.keeps_configuration();
     forecast.changes_node_mode = forecast.same_configuration && tried.changes_node_mode();
@@ -174,9 +178,6 @@ fn unrelated(
     [before, after]: &[ConfigurationView; 2],
 ) -> Result<Vec<String>, Rejection> {
     let Forecast { actions, awaited_remotes, .. } = forecast;
-    if awaited_remotes.is_empty() && actions.iter().all(|step| step.action != StepKind::Fence) {
-        return Ok(Vec::new());
-    }
     let mut baseline = Rehearsal::of(core).with_failing_fencing();
     baseline.settle()?;
     let due: Vec<Step> = baseline.work.iter().filter_map(step).collect();

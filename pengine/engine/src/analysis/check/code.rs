@@ -111,7 +111,8 @@ codes! {
     NoFencing, "no-fencing", Warning,
     "Fencing is disabled, or no device can fence a node. The cluster can't know whether a node that doesn't answer still writes to \
      your data. If it recovers the resources elsewhere, both nodes may write. If fencing is enabled but there is no device, resources \
-     don't start at all.";
+     don't start at all. A device can fence a node only if it is enabled and may run on another node. In a fencing level, every \
+     device must list the node.";
     /// An operation has no timeout.
     NoTimeout, "no-timeout", Warning,
     "Neither the operation nor op_defaults sets a timeout, so the timeout is 20 seconds. That is too short to start or stop many \

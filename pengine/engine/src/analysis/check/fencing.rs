@@ -35,9 +35,8 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster, set
             let obstacles = first.map(|node| setup.lasting_obstacles(node)).unwrap_or_default();
             let obstacles: String =
                 obstacles.iter().take(NAMED).map(|(device, reason)| unusable_device_text(device, reason) + "; ").collect();
-            let message = format!(
-                "no device can fence {nodes}; {obstacles}list each node in the pcmk_host_list or pcmk_host_map of a device that is enabled and may run on another node. In a fencing level, every device must list it"
-            );
+            let message =
+                format!("no device can fence {nodes}; {obstacles}list each node in a device's pcmk_host_list or pcmk_host_map");
             let twin = first.and_then(|name| twin_of(cluster, cluster.node_named(name)?));
             let message = twin.zip(first).map_or(message, |(twin, name)| {
                 format!(

@@ -28,7 +28,7 @@ impl AuditReport {
         let points = self
             .single_points
             .iter()
-            .map(|at| format!("{}: {}", scenario_text(&at.scenario), self.shortened(at.lost.clone(), "services").join(", ")));
+            .map(|at| format!("{}: {}", scenario_text(&at.scenario), self.shortened(at.lost.clone(), "resources").join(", ")));
         section(&mut page, "Single points of failure", &self.shortened(points.collect(), "scenarios"), |page, line| {
             page.item(line)
         });
@@ -57,10 +57,10 @@ impl AuditReport {
 
     fn headline(&self) -> String {
         if self.services.is_empty() {
-            return "No service is running, so the audit could not test how services survive failures.".to_owned();
+            return "No resource is running, so the audit could not test how resources survive failures.".to_owned();
         }
         let sound = self.scenarios.iter().filter(|at| at.is_sound()).count();
-        let (services, all) = (counted(self.services.len(), "service"), counted(self.scenarios.len(), "scenario"));
+        let (services, all) = (counted(self.services.len(), "resource"), counted(self.scenarios.len(), "scenario"));
         format!("{services}, {all}: {sound} passed, {} failed.", self.scenarios.len() - sound)
     }
 
@@ -79,7 +79,7 @@ impl AuditReport {
         let left_out = self.scenarios.iter().filter(|at| !is_shown(at)).count();
         if left_out > 0 {
             page.line(format_args!(
-                "Not shown: {} in which no service is lost, moved or disturbed.",
+                "Not shown: {} in which no resource is lost, moved or disturbed.",
                 counted(left_out, "scenario")
             ));
         }
@@ -89,7 +89,7 @@ impl AuditReport {
         let lines = |select: &dyn Fn(&ScenarioReport) -> Vec<String>| -> Vec<String> {
             let texts = self.scenarios.iter().map(|at| (scenario_text(&at.scenario), select(at)));
             let texts = texts.filter(|(_, items)| !items.is_empty());
-            let texts = texts.map(|(name, items)| format!("{name}: {}", self.shortened(items, "services").join(", ")));
+            let texts = texts.map(|(name, items)| format!("{name}: {}", self.shortened(items, "resources").join(", ")));
             self.shortened(texts.collect(), "scenarios")
         };
         let write = |page: &mut Page, line: &String| page.item(line);
@@ -106,8 +106,8 @@ impl AuditReport {
         let single_node = self.single_node_services.iter().map(|at| format!("{}: {}", at.service, at.node));
         section(
             page,
-            "Services that have no other node to fail over to",
-            &self.shortened(single_node.collect(), "services"),
+            "Resources that have no other node to fail over to",
+            &self.shortened(single_node.collect(), "resources"),
             write,
         );
     }

@@ -16,20 +16,20 @@ impl Verdict {
     #[must_use]
     pub fn headline(&self) -> String {
         if !self.anything_runs {
-            return "FAILED: no service is running, so the audit could not test how services survive failures.".to_owned();
+            return "FAILED: no resource is running, so the audit could not test how resources survive failures.".to_owned();
         }
         let report = &self.report;
         let restless = report.start != End::Settled || report.scenarios.iter().any(|at| at.end != End::Settled);
         let some = |count: usize, what: &str, rest: &str| (count > 0).then(|| format!("{} {rest}", counted(count, what)));
         let problems = [
             some(self.weak_points.len(), "single point", "of failure"),
-            some(report.stopped.len(), "service", self.idle_words()),
-            some(self.unpromoted.len(), "service", "without a primary"),
+            some(report.stopped.len(), "resource", self.idle_words()),
+            some(self.unpromoted.len(), "resource", "without a primary"),
             restless.then(|| "in some scenarios the cluster keeps repeating actions without end".to_owned()),
         ];
         let problems: Vec<String> = problems.into_iter().flatten().collect();
         let tried =
-            format!("{} tested in {}", counted(report.services.len(), "service"), counted(report.scenarios.len(), "scenario"));
+            format!("{} tested in {}", counted(report.services.len(), "resource"), counted(report.scenarios.len(), "scenario"));
         let has_gaps = self.assumptions.iter().any(|assumption| matches!(assumption, Assumption::AcceptedLosses(_)));
         let every = if has_gaps { "except for the accepted losses, every" } else { "every" };
         let verdict = if self.sound && self.without_fencing {
@@ -38,7 +38,7 @@ impl Verdict {
                  node is really off ({tried})."
             )
         } else if self.sound {
-            format!("PASSED: {every} service survives each single failure that was simulated ({tried}).")
+            format!("PASSED: {every} resource survives each single failure that was simulated ({tried}).")
         } else {
             format!("FAILED: {} ({tried}).", problems.join(", "))
         };
@@ -88,13 +88,13 @@ impl Verdict {
             section(&mut page, "Even if nothing happens", &[idle], |page, idle| write_causes(page, idle, &self.idle_causes));
         }
         let ends = self.report.scenarios.iter().map(|at| (scenario_text(&at.scenario), &at.end));
-        let ends = std::iter::once(("nothing happens".to_owned(), &self.report.start)).chain(ends);
+        let ends = std::iter::once(("without any failure".to_owned(), &self.report.start)).chain(ends);
         let restless =
             ends.filter(|(_, end)| **end != End::Settled).map(|(name, end)| format!("{name}: {}", cycle_of(end).join(", ")));
         section(&mut page, "The cluster never becomes stable", &shortened(restless.collect(), "scenarios"), |page, line| {
             page.item(line)
         });
-        section(&mut page, "Services that should stop but keep running", &self.stuck_plans, |page, plan| {
+        section(&mut page, "Resources that should stop but keep running", &self.stuck_plans, |page, plan| {
             write_causes(page, &scenario_text(&plan.scenario), &plan.causes);
         });
         section(&mut page, "Warnings", &self.warnings, |page, warning| page.item(warning));
@@ -104,13 +104,13 @@ impl Verdict {
 
     fn write_summary(&self, page: &mut Page) {
         page.blank();
-        page.line(format_args!("{:28}  scenarios  lose services  disturb others", ""));
+        page.line(format_args!("{:28}  scenarios  lose resources  disturb others", ""));
         for alike in self.report.scenarios.chunk_by(|one, other| kind_text(&one.scenario) == kind_text(&other.scenario)) {
             let count = |is_meant: fn(&ScenarioReport) -> bool| alike.iter().filter(|at| is_meant(at)).count();
             let losing = count(|at| !lost_services(at).is_empty() || !at.demoted.is_empty());
             let (all, disturbing) = (alike.len(), count(|at| !at.disturbed.is_empty()));
             let kind = alike.first().map_or("", |at| kind_text(&at.scenario));
-            page.line(format_args!("{kind:28}  {all:>9}  {losing:>13}  {disturbing:>14}"));
+            page.line(format_args!("{kind:28}  {all:>9}  {losing:>14}  {disturbing:>14}"));
         }
     }
 }
@@ -133,7 +133,7 @@ fn write_causes(page: &mut Page, effect: &str, causes: &[Cause]) {
 fn losses_text(gone: &[String], state: &str, unpromoted: &[String]) -> Option<String> {
     let part = |names: &[String], one: &str, several: &str, rest: &str| {
         (!names.is_empty())
-            .then(|| format!("{} {} {rest}", listed(names, "services"), if names.len() == 1 { one } else { several }))
+            .then(|| format!("{} {} {rest}", listed(names, "resources"), if names.len() == 1 { one } else { several }))
     };
     let parts = [part(unpromoted, "has", "have", "no primary"), part(gone, "is", "are", state)];
     parts.into_iter().flatten().reduce(|first, second| format!("{first}; {second}"))
@@ -143,7 +143,7 @@ fn kind_text(scenario: &Scenario) -> &'static str {
     match scenario {
         Scenario::NodeFailure { .. } => "a node fails",
         Scenario::Standby { .. } => "a node goes into standby",
-        Scenario::ResourceFailure { .. } => "a service fails",
+        Scenario::ResourceFailure { .. } => "a resource fails",
         Scenario::StopFailure { .. } => "a stop fails",
         Scenario::StartFailure { .. } => "a start fails everywhere",
         Scenario::QuorumLoss => "quorum is lost",

@@ -66,7 +66,7 @@ impl Display for Caveat {
         match self {
             Self::Unfenceable(nodes) => write!(f, "no device can fence {}", listed(nodes, "nodes")),
             Self::Obstacles { node, devices } => write!(f, "{node} can't be fenced, because {}", obstacles_text(devices)),
-            Self::Unmonitored(services) => write!(f, "a monitor is missing for {}", listed(services, "services")),
+            Self::Unmonitored(services) => write!(f, "a monitor is missing for {}", listed(services, "resources")),
             Self::NoWatchdog => write!(f, "{}; {}", MISSING_WATCHDOG.meaning.replacen("The", "the", 1), MISSING_WATCHDOG.remedy),
             Self::NeverJoined(nodes) => write!(
                 f,
@@ -198,7 +198,7 @@ impl Display for Assumption {
             Self::LostNodesAreOff => write!(
                 f,
                 "A lost node is really off. Fencing is disabled, so nothing makes sure of that. If the node only \
-                 hangs or is cut off, its services run on two nodes at once, which can destroy their data."
+                 hangs or is cut off, its resources run on two nodes at once, which can destroy their data."
             ),
             Self::Quorum { needed: 1, nodes: 2 } => {
                 write!(

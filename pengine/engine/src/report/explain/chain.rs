@@ -63,19 +63,40 @@ impl Chain {
 
 /// The chains as sentences that go on with a paragraph.
 pub(in crate::report) fn chain_passages(chains: &[Chain]) -> Vec<Passage> {
-    let (causes, mut ways) = (merged(chains), Vec::new());
+    let (mut causes, mut ways) = (Vec::<(&Chain, String, Vec<&str>)>::new(), Vec::new());
+    for (chain, text) in merged(chains) {
+        match causes.iter_mut().find_map(|(first, _, nodes)| Some((nodes, repeated_on(first, chain)?))) {
+            Some((nodes, node)) => nodes.push(node),
+            None => causes.push((chain, text, Vec::new())),
+        }
+    }
     let more = causes.len().checked_sub(SHOWN_CAUSES).filter(|&more| more > 0);
     let mut passages = Vec::new();
-    for (chain, text) in causes.into_iter().take(SHOWN_CAUSES) {
+    for (chain, text, other_nodes) in causes.into_iter().take(SHOWN_CAUSES) {
         let way = connection(&chain.path).filter(|way| !ways.contains(way));
         ways.extend(way.clone());
-        let items =
-            chain.consequences().into_iter().map(Item::from).chain(way.map(|(text, below)| Item::Text { text, below })).collect();
+        let again = (!other_nodes.is_empty()).then(|| format!("the same happened on {}", names_text(&other_nodes)));
+        let lines = chain.consequences().into_iter().chain(again);
+        let items = lines.map(Item::from).chain(way.map(|(text, below)| Item::Text { text, below })).collect();
         passages.push(Passage { kind: PassageKind::Sequel, text: sentence(&text), items });
     }
     let more = more.map(|more| format!("There are {more} more causes; --output-as=json lists all of them."));
     passages.extend(more.map(|text| Passage::new(PassageKind::Sequel, text)));
     passages
+}
+
+/// The node of a later chain, if it tells of the same failure as the first one, with the same consequences, on another node.
+fn repeated_on<'c>(first: &'c Chain, later: &'c Chain) -> Option<&'c str> {
+    let (node, essence) = failure_essence(later)?;
+    failure_essence(first).is_some_and(|(first_node, first)| first_node != node && first == essence).then_some(node)
+}
+
+/// The node of a failure, and what would be the same if the failure were repeated elsewhere.
+fn failure_essence(chain: &Chain) -> Option<(&str, impl PartialEq)> {
+    let Fact::Failure { resource, node, failure, forbids, is_over, .. } = &chain.fact else { return None };
+    let result = (&failure.operation, failure.status, failure.execution, &failure.reason, failure.expires);
+    let effects: Vec<Effect> = chain.rules.iter().map(|rule| rule.effect).collect();
+    Some((node, (resource, result, forbids, is_over, effects, connection(&chain.path))))
 }
 
 /// Begins a sentence with a capital letter, unless it begins with a name.
