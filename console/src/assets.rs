@@ -26,7 +26,13 @@ const ICON: &str = include_str!("assets/icon.svg");
 pub(crate) fn routes() -> Router<Shared> {
     let script = [(CONTENT_TYPE, "text/javascript; charset=utf-8")];
     Router::new()
-        .route("/console.css", get(([(CONTENT_TYPE, "text/css; charset=utf-8")], [web::TRANSITION_STYLE, STYLE].concat())))
+        .route(
+            "/console.css",
+            get((
+                [(CONTENT_TYPE, "text/css; charset=utf-8")],
+                [web::TRANSITION_STYLE, web::BASE_STYLE, web::FRAME_STYLE, STYLE].concat(),
+            )),
+        )
         .route("/console.js", get((script.clone(), [SCRIPT, web::TRANSITION_SCRIPT].concat())))
         .route(EDITOR_PATH, get((script, EDITOR)))
         .route("/icon.svg", get(([(CONTENT_TYPE, "image/svg+xml")], ICON)))

@@ -3,7 +3,6 @@
 use std::sync::{Arc, Mutex, PoisonError};
 
 use pengine::Cib;
-use pengine::cib::ElementRef;
 
 /// The option `cluster-name`, as soon as it is known. All pages show it.
 #[derive(Debug, Clone, Default)]
@@ -34,10 +33,6 @@ impl ClusterName {
 
     /// Takes the name from a configuration.
     pub(crate) fn learn(&self, cib: &Cib) {
-        let options = cib.section("crm_config").into_iter().flat_map(ElementRef::descendants);
-        let mut names =
-            options.filter(|option| option.attr("name") == Some("cluster-name")).filter_map(|name| name.attr("value"));
-        let name = names.next().filter(|name| !name.is_empty()).map(str::to_owned);
-        *self.name.lock().unwrap_or_else(PoisonError::into_inner) = name;
+        *self.name.lock().unwrap_or_else(PoisonError::into_inner) = cib.cluster_name().map(str::to_owned);
     }
 }

@@ -31,7 +31,7 @@ fn the_page_needs_no_other_files() {
         for link in page.match_indices("href=\"").map(|(at, _)| &page[at..]) {
             assert!(link.starts_with("href=\"#"), "{name}");
         }
-        for section in ["summary", "plan", "findings", "transition", "scores"] {
+        for section in ["summary", "audit", "plan", "findings", "transition", "scores"] {
             assert!(page.contains(&format!("<section id=\"{section}\">")), "{name}: {section}");
         }
     }
@@ -52,27 +52,79 @@ fn changed_page(name: &str, changes: &[(&str, &str)]) -> String {
 /// Returns the row of a node or service in the plan.
 fn row<'p>(page: &'p str, name: &str) -> &'p str {
     let name = format!("<th scope=\"row\">{name}");
-    page.lines().find(|line| line.contains(&name)).unwrap_or_else(|| panic!("{name}"))
+    let row = page.split("</tr>").find(|row| row.contains(&name)).unwrap_or_else(|| panic!("{name}"));
+    &row[row.rfind("<tr").unwrap()..]
 }
 
 #[test]
 fn the_summary_says_whether_everything_is_well() {
     let verdicts = [
-        ("daemon-service", "good\">Nothing is wrong. The cluster only has to carry out the plan."),
-        ("web-standby", "notable\">The cluster is well, but its configuration isn't: check finds 1 likely mistake."),
-        ("fencing-serial", "bad\">Not everything is well: 2 nodes have to be fenced, check finds 4 likely mistakes."),
-        (
-            "failure-block",
-            "bad\">Not everything is well: 1 service stays failed, 1 operation has failed, check finds 2 likely mistakes.",
-        ),
-        ("ticket-demote", "bad\">Not everything is well: 1 service is no longer promoted, check finds 4 likely mistakes."),
-        ("colocation-apart", "bad\">Not everything is well: 1 service doesn't run afterwards, check finds 3 likely mistakes."),
-        ("web-node-lost-no-fencing", "bad\">Not everything is well: 1 node is down, check finds 1 likely mistake."),
+        ("daemon-service", "good", "Nothing has failed. The cluster only has to carry out its plan."),
+        ("web-standby", "notable", "Nothing has failed. The cluster only has to carry out its plan."),
+        ("fencing-serial", "bad", "n2 and n3 have to be fenced."),
+        ("failure-block", "bad", "web stays failed. One operation has failed."),
+        ("ticket-demote", "bad", "db loses its primary."),
+        ("colocation-apart", "bad", "web will not run."),
+        ("web-node-lost-no-fencing", "bad", "snn.abc.com is down."),
     ];
-    for (name, verdict) in verdicts {
-        let page = page(name);
-        assert!(page.contains(&format!("<p class=\"verdict {verdict}</p>")), "{name}: {verdict}");
+    for (name, class, headline) in verdicts {
+        let banner = format!("<div class=\"banner {class}\"><div><p class=\"headline\">{headline}</p>");
+        assert!(page(name).contains(&banner), "{name}: {headline}");
     }
+    assert!(page("fencing-serial").contains("The configuration has 4 likely mistakes."));
+}
+
+/// Makes the page of a configuration in the language of `crm configure`.
+fn page_of_text(text: &str, options: &[&str]) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("cluster.crm");
+    fs::write(&file, text).unwrap();
+    String::from_utf8(report(&[&[file.to_str().unwrap()], options].concat()).stdout).unwrap()
+}
+
+#[test]
+fn the_page_has_the_name_the_date_and_the_audit() {
+    let text = "node n1\nnode n2\nprimitive web systemd:nginx\nlocation away web -inf: n2\n\
+                property stonith-enabled=false cluster-name=west\n";
+    let page = page_of_text(text, &["--set-datetime", "2026-03-04 05:06:07Z"]);
+    for part in ["<h1>Report on west</h1>", "As of 2026-03-0", "<h3>Single points of failure</h3><ul><li>n1 fails: web"] {
+        assert!(page.contains(part), "{part}");
+    }
+    assert!(!page_of_text(text, &["--no-audit"]).contains("Audit"));
+}
+
+/// Two of the four resources on n1 would move to the empty n2. `extra` is added to the configuration.
+fn page_of_uneven_cluster(extra: &str) -> String {
+    let ids = ["a", "b", "c", "d"];
+    let agent = r#"class="ocf" provider="heartbeat" type="Dummy""#;
+    let resources = ids.map(|id| format!(r#"<primitive id="{id}" {agent}/>"#)).concat();
+    let start = r#"operation="start" call-id="1" rc-code="0" op-status="0" interval="0" transition-key="1:1:0:x""#;
+    let history =
+        ids.map(|id| format!(r#"<lrm_resource id="{id}" {agent}><lrm_rsc_op id="{id}_last_0" {start}/></lrm_resource>"#));
+    let online = r#"in_ccm="true" crmd="online" join="member" expected="member""#;
+    let text = format!(
+        r#"<cib validate-with="pacemaker-3.0" have-quorum="1"><configuration><crm_config><cluster_property_set id="options">
+           <nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+           <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes><resources>{resources}</resources>{extra}</configuration>
+           <status><node_state id="1" uname="n1" {online}><lrm id="1"><lrm_resources>{}</lrm_resources></lrm></node_state>
+           <node_state id="2" uname="n2" {online}/></status></cib>"#,
+        history.concat()
+    );
+    page_of_text(&text, &["--no-audit"])
+}
+
+#[test]
+fn only_moves_that_a_stickiness_would_prevent_are_blamed_on_it() {
+    assert!(page_of_uneven_cluster("<constraints/>").contains(">2 resources move only to balance the load"));
+    let drawn = ["b", "d"].map(|id| format!(r#"<rsc_location id="to-{id}" rsc="{id}" node="n2" score="50"/>"#));
+    let page = page_of_uneven_cluster(&format!("<constraints>{}</constraints>", drawn.concat()));
+    assert!(row(&page, "d").contains("<b>Move</b>") && !page.contains("to balance the load"));
+}
+
+#[test]
+fn the_steps_are_only_those_that_execute_something() {
+    let page = page("clone-notify");
+    assert!(page.contains("_start_0") && !page.contains("_running_0"));
 }
 
 #[test]
@@ -80,9 +132,9 @@ fn the_summary_counts_what_happens() {
     let page = page("promotable-failover");
     for count in [
         "0</strong> nodes are to be fenced",
-        "1</strong> service stops",
-        "1</strong> service moves",
-        "1</strong> service is promoted",
+        "1</strong> resource stops",
+        "1</strong> resource moves",
+        "1</strong> resource is promoted",
     ] {
         assert!(page.contains(&format!("<strong>{count}")), "{count}");
     }
@@ -137,7 +189,8 @@ fn text_from_the_configuration_is_escaped() {
 #[test]
 fn a_file_with_a_single_line_does_not_make_a_huge_page() {
     let page = changed_page("failure-restart", &[("\n", " ")]);
-    let longest = page.split("<pre>").skip(1).map(|source| source.find("</pre>").unwrap()).max().unwrap();
+    let (_, findings) = page.split_once("<section id=\"findings\">").unwrap();
+    let longest = findings.split("<pre>").skip(1).map(|source| source.find("</pre>").unwrap()).max().unwrap();
     assert!((100..1000).contains(&longest), "{longest}");
 }
 
@@ -149,11 +202,7 @@ fn nodes_with_the_same_score_share_a_row() {
 
 #[test]
 fn the_configuration_language_is_read_too() {
-    let folder = tempfile::tempdir().unwrap();
-    let file = folder.path().join("cluster.crm");
-    fs::write(&file, "node n1\nnode n2\nprimitive web systemd:nginx\nproperty stonith-enabled=false\n").unwrap();
-    let output = report(&[file.to_str().unwrap()]);
-    let page = String::from_utf8(output.stdout).unwrap();
+    let page = page_of_text("node n1\nnode n2\nprimitive web systemd:nginx\nproperty stonith-enabled=false\n", &[]);
     assert!(row(&page, "web").contains("<b>Start</b> on <i>n1</i>"));
     assert!(page.contains("<pre>property stonith-enabled=false</pre>"));
 }
@@ -233,7 +282,7 @@ fn the_page_hides_what_stays_the_same_and_can_be_searched() {
     let page = page("promotable-failover");
     let told = tell(&page, SEARCH);
     // Each entry has the names in the plan, and the number of actions in the drawing.
-    assert_eq!(told, ["db,ip 14", "n1,n2,db,ip 14", "ip 0", "db 1", "db,ip 5", "ip 14"]);
+    assert_eq!(told, ["db,ip 8", "n1,n2,db,ip 8", "ip 0", "db 0", "db,ip 5", "ip 8"]);
 }
 
 /// Returns the part of the page that other pages may have too.

@@ -36,6 +36,7 @@ pub use analysis::{
     digests::{Digest, OperationDigests},
     left_alone::{LeftAlone, Objection},
     masking::Masks,
+    rebalancing::Rebalancing,
     resource_settings::ResourceSettings,
     utilization::Utilization,
     wanted,

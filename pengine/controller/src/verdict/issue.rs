@@ -239,6 +239,28 @@ impl Issue {
         if is_note { Self::note(what, remedy) } else { Self::problem(what, remedy) }
     }
 
+    /// Puts the issues together that say the same about different resources, such as all that wait for one fencing. Each group is
+    /// where its first issue was.
+    #[must_use]
+    pub fn grouped<'i>(issues: impl IntoIterator<Item = &'i Self>) -> Vec<Vec<&'i Self>> {
+        let mut groups: Vec<Vec<&Self>> = Vec::new();
+        for issue in issues {
+            match groups.iter_mut().find(|group| group[0].is_like(issue)) {
+                Some(group) => group.push(issue),
+                None => groups.push(vec![issue]),
+            }
+        }
+        groups
+    }
+
+    fn is_like(&self, other: &Self) -> bool {
+        let (Some(own), Some(others)) = (self.shortfall(), other.shortfall()) else { return false };
+        // A remedy for one resource would seem to help all of them.
+        let only_explains = |issue: &Self| matches!(issue.remedy, Some(Remedy::Explain { .. }));
+        (&own.wanted, &own.hindrance, &self.explanation) == (&others.wanted, &others.hindrance, &other.explanation)
+            && (self.remedy == other.remedy || (only_explains(self) && only_explains(other)))
+    }
+
     /// What should happen and doesn't, if that is the issue.
     #[must_use]
     pub fn shortfall(&self) -> Option<&Shortfall> {

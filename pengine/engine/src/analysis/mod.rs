@@ -17,6 +17,7 @@ pub mod masking;
 pub(crate) mod membership;
 mod outdated_parameters;
 pub mod reason;
+pub mod rebalancing;
 pub mod record;
 pub mod resource_settings;
 pub mod search;

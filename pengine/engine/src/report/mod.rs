@@ -25,6 +25,7 @@ mod paragraphs;
 // Only the console needs it.
 #[doc(hidden)]
 pub mod passage;
+mod rebalancing;
 mod remarks;
 mod resources;
 mod schedule;

@@ -156,10 +156,25 @@ impl Cib {
         if is_replaced { self.root().child(name) } else { Some(section) }
     }
 
+    /// Makes [`section`](Self::section) find the sections that were added since the document was read.
+    pub(crate) fn index_sections(&mut self) {
+        self.sections = Sections::of(self.root());
+    }
+
     /// Returns the element `configuration/resources`.
     #[must_use]
     pub fn resources(&self) -> Option<ElementRef<'_>> {
         self.root().child("configuration")?.child("resources")
+    }
+
+    /// Returns the option `cluster-name`, if it is set.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn cluster_name(&self) -> Option<&str> {
+        let options = self.section("crm_config")?.descendants();
+        let mut names =
+            options.filter(|option| option.attr("name") == Some("cluster-name")).filter_map(|option| option.attr("value"));
+        names.next().filter(|name| !name.is_empty())
     }
 
     /// Returns the element with this name and id, if the document has exactly one (CIB-41).

@@ -1,50 +1,50 @@
 //! The section with the findings of `pengine check`.
 
 use std::collections::BTreeMap;
-use std::fmt::Write;
 use std::ops::Range;
+
+use maud::{Markup, html};
 
 use crate::agent::SourceText;
 use crate::analysis::check::{Code, Finding, Findings};
-use crate::cib::Escaped;
 
 /// The number of findings of a kind that are shown at once. The others have to be opened.
 const SHOWN_OF_A_KIND: usize = 5;
 /// How many bytes of a long line are shown before and after the beginning of a finding.
 const SHOWN_AROUND: usize = 200;
 
-pub(super) fn section(text: &str, found: &Findings) -> String {
-    let mut page = String::from("<section id=\"findings\">\n<h2>Findings</h2>\n");
-    if found.findings.is_empty() {
-        return page + "<p>Nothing was found.</p>\n</section>\n";
-    }
+pub(super) fn section(text: &str, found: &Findings) -> Markup {
     let text = &SourceText::new(text);
     let mut kinds: BTreeMap<Code, Vec<&Finding>> = BTreeMap::new();
     found.findings.iter().for_each(|finding| kinds.entry(finding.code).or_default().push(finding));
     let mut kinds: Vec<(Code, Vec<&Finding>)> = kinds.into_iter().collect();
     kinds.sort_by_key(|(code, _)| std::cmp::Reverse(code.severity()));
-    for (code, findings) in kinds {
-        let _ = writeln!(page, "<h3>{} <small>{}</small></h3>", code.name(), code.severity());
-        let _ = writeln!(page, "<p class=\"note\">{}</p>", Escaped(code.explanation()));
-        let (shown, others) = findings.split_at(findings.len().min(SHOWN_OF_A_KIND));
-        list(&mut page, text, shown);
-        if !others.is_empty() {
-            let _ = writeln!(page, "<details><summary>{} more of this kind</summary>", others.len());
-            list(&mut page, text, others);
-            page.push_str("</details>\n");
+    html! {
+        section #findings {
+            h2 { "Findings" }
+            @if kinds.is_empty() { p { "The check of the configuration found nothing." } }
+            @for (code, findings) in &kinds {
+                @let (shown, others) = findings.split_at(findings.len().min(SHOWN_OF_A_KIND));
+                h3 { (code.name()) " " small { (code.severity()) } }
+                p.note { (code.explanation()) }
+                (list(text, shown))
+                @if !others.is_empty() { details { summary { (others.len()) " more of this kind" } (list(text, others)) } }
+            }
         }
     }
-    page + "</section>\n"
 }
 
-fn list(page: &mut String, text: &SourceText<'_>, findings: &[&Finding]) {
-    page.push_str("<ul>\n");
-    for finding in findings {
-        let (message, place) = (Escaped(&finding.message), &finding.place);
-        let _ = write!(page, "<li>{message} <small>line {}, column {}</small>", place.line, place.column);
-        let _ = writeln!(page, "<pre>{}</pre></li>", Escaped(&source(text, &place.span)));
+fn list(text: &SourceText<'_>, findings: &[&Finding]) -> Markup {
+    html! {
+        ul {
+            @for finding in findings {
+                li {
+                    (finding.message) " " small { "line " (finding.place.line) ", column " (finding.place.column) }
+                    pre { (source(text, &finding.place.span)) }
+                }
+            }
+        }
     }
-    page.push_str("</ul>\n");
 }
 
 /// Returns the line of a finding. Of a long line, only the part around the finding: some files have all their text in one line.

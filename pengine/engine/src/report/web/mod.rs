@@ -23,7 +23,14 @@ use crate::analysis::interruption::Interruption;
 use crate::transition::Transition;
 
 /// The style sheet.
-pub const STYLE: &str = concat!(include_str!("colours.css"), include_str!("page.css"), include_str!("transition.css"));
+pub const STYLE: &str =
+    concat!(include_str!("colours.css"), include_str!("base.css"), include_str!("page.css"), include_str!("transition.css"));
+/// The part of the style sheet that the console shares: text, panels, badges, buttons and tables. It needs the colours.
+#[doc(hidden)]
+pub const BASE_STYLE: &str = include_str!("base.css");
+/// The bar at the side of the report and of the console. It is no part of [`STYLE`], because it would change the header of another site.
+#[doc(hidden)]
+pub const FRAME_STYLE: &str = include_str!("frame.css");
 /// The part of the style sheet that [`transition_section`] needs, with the colours for light and dark pages.
 pub const TRANSITION_STYLE: &str = concat!(include_str!("colours.css"), include_str!("transition.css"));
 /// The part of the script that [`transition_section`] needs.
@@ -45,31 +52,32 @@ pub fn summary_section(report: &SimulationReport, found: &Findings) -> String {
 pub fn summary_with_problems(report: &SimulationReport, found: &Findings, named: &[String]) -> String {
     let maintenance = report.current_status.as_ref().is_some_and(|status| status.maintenance_mode);
     summary::section(maintenance, failed(report).len(), &nodes::collect(report), &services::collect(report), found, named)
+        .into_string()
 }
 
 /// Returns the section with the operations that have failed, with the id `failures`. Without failures, it is empty.
 #[must_use]
 pub fn failures_section(report: &SimulationReport) -> String {
-    failures::section(failed(report))
+    failures::section(failed(report)).into_string()
 }
 
-/// Returns the section with each node and service before and after the transition, and with what is planned for it. It has the id `plan`.
-/// [`interruptions`](crate::analysis::interruption::interruptions) says for how long services are away.
+/// Returns the section with each node and resource before and after the transition, and with what is planned for it. It has the id `plan`.
+/// [`interruptions`](crate::analysis::interruption::interruptions) says for how long resources are away.
 #[must_use]
 pub fn plan_section(report: &SimulationReport, interruptions: &[Interruption]) -> String {
-    plan::section(&nodes::collect(report), &services::collect(report), interruptions)
+    plan::section(&nodes::collect(report), &services::collect(report), interruptions).into_string()
 }
 
 /// Returns the section with the findings about a configuration, with the id `findings`. `text` is the text that was checked.
 #[must_use]
 pub fn findings_section(text: &str, found: &Findings) -> String {
-    findings::section(text, found)
+    findings::section(text, found).into_string()
 }
 
 /// Returns the section with the steps of the transition, as a drawing and as a list. It has the id `transition`.
 #[must_use]
 pub fn transition_section(transition: Option<&Transition>) -> String {
-    steps::section(transition)
+    steps::section(transition).into_string()
 }
 
 /// Returns the section with the scores of each resource, and what they are made of. It has the id `scores`.
@@ -78,7 +86,7 @@ pub fn transition_section(transition: Option<&Transition>) -> String {
 pub fn scores_section(report: &SimulationReport, sheets: &[ScoreSheet]) -> String {
     let services = services::collect(report);
     let changing = services.iter().filter(|service| service.changes()).flat_map(|service| service.ids.iter().copied()).collect();
-    scores::section(sheets, &changing)
+    scores::section(sheets, &changing).into_string()
 }
 
 fn failed(report: &SimulationReport) -> &[FailedAction] {

@@ -3,142 +3,125 @@
 //! The search of the page finds the names of nodes in `<i>`, and actions and states in `<b>`.
 
 use std::collections::{BTreeMap, HashMap};
-use std::fmt::Write;
+
+use maud::{Markup, html};
 
 use crate::analysis::interruption::Interruption;
-use crate::cib::Escaped;
 use crate::report::document::{NodeAction, NodeStatus, NodeVerb, ResourceAction};
 
 use super::nodes::{Node, SWITCH_ON, condition};
 use super::services::{FAILED, Places, Service};
 
 /// For how long each resource is away.
-type Absences<'r> = HashMap<&'r str, String>;
+type Absences<'r> = HashMap<&'r str, Vec<String>>;
 
-pub(super) fn section(nodes: &[Node<'_>], services: &[Service<'_>], interruptions: &[Interruption]) -> String {
+pub(super) fn section(nodes: &[Node<'_>], services: &[Service<'_>], interruptions: &[Interruption]) -> Markup {
     let mut absences = Absences::new();
     for interruption in interruptions {
-        let Some(text) = interruption.to_text() else { continue };
-        let _ = write!(absences.entry(&interruption.resource).or_default(), ", {text}");
+        absences.entry(&interruption.resource).or_default().extend(interruption.to_text());
     }
-    let mut page = String::from("<section id=\"plan\">\n<h2>Plan</h2>\n");
-    table(&mut page, "Nodes", "Node", nodes, node_row);
-    table(&mut page, "Services", "Service", services, |page, service| service_row(page, service, &absences));
-    page + "</section>\n"
-}
-
-fn table<T>(page: &mut String, title: &str, kind: &str, entries: &[T], row: impl Fn(&mut String, &T)) {
-    let _ = writeln!(page, "<h3>{title}</h3>");
-    if entries.is_empty() {
-        page.push_str("<p>There are none.</p>\n");
-        return;
+    html! {
+        section #plan {
+            h2 { "Plan" }
+            (table("Nodes", "Node", nodes, node_row))
+            (table("Resources", "Resource", services, |service| service_row(service, &absences)))
+        }
     }
-    let _ = write!(
-        page,
-        "<table class=\"plan list\">\n<thead><tr><th scope=\"col\">{kind}</th><th scope=\"col\">Before</th><th scope=\"col\">After</th>\
-         <th scope=\"col\">Planned action and reason</th></tr></thead>\n<tbody>\n"
-    );
-    entries.iter().for_each(|entry| row(page, entry));
-    page.push_str("</tbody>\n</table>\n");
 }
 
-/// Begins a row. Rows without a change have a class, so that the page can hide them.
-fn begin_row(page: &mut String, changes: bool, name: &str) {
-    let class = if changes { "" } else { " class=\"same\"" };
-    let _ = write!(page, "<tr{class}><th scope=\"row\">{name}");
-}
-
-fn node_row(page: &mut String, node: &Node<'_>) {
-    begin_row(page, node.changes(), &format!("<i>{}</i>", Escaped(node.name)));
-    page.push_str("</th>");
-    for status in [node.before, node.after] {
-        let _ = write!(page, "<td>{}</td>", status.map(node_state).unwrap_or_default());
+fn table<T>(title: &str, kind: &str, entries: &[T], row: impl Fn(&T) -> Markup) -> Markup {
+    html! {
+        h3 { (title) }
+        @if entries.is_empty() { p { "There are none." } } @else {
+            table.plan.list {
+                thead { tr { @for heading in [kind, "Before", "After", "Planned action and reason"] { th scope="col" { (heading) } } } }
+                tbody { @for entry in entries { (row(entry)) } }
+            }
+        }
     }
-    let actions: Vec<String> = node.actions.iter().map(|action| node_action(action)).collect();
-    let _ = writeln!(page, "<td>{}</td></tr>", actions.join("<br>"));
 }
 
-fn node_state(node: &NodeStatus) -> String {
+/// Rows without a change have a class, so that the page can hide them.
+fn row(changes: bool, name: &Markup, states: [Markup; 2], actions: impl Iterator<Item = Markup>) -> Markup {
+    html! {
+        tr class=[(!changes).then_some("same")] {
+            th scope="row" { (name) }
+            @for state in states { td { (state) } }
+            td { @for (index, action) in actions.enumerate() { @if index > 0 { br; } (action) } }
+        }
+    }
+}
+
+fn node_row(node: &Node<'_>) -> Markup {
+    let states = [node.before, node.after].map(|status| status.map(node_state).unwrap_or_default());
+    row(node.changes(), &html! { i { (node.name) } }, states, node.actions.iter().copied().map(node_action))
+}
+
+fn node_state(node: &NodeStatus) -> Markup {
     let condition = condition(node);
     let class = match condition {
         "online" => "good",
         "unclean" | "offline" => "bad",
         _ => "notable",
     };
-    let services = match node.resources_running {
-        0 => "no services".to_owned(),
-        1 => "1 service".to_owned(),
-        count => format!("{count} services"),
+    html! {
+        b class=(class) { (condition) } " "
+        small { @match node.resources_running { 0 => "no resources", 1 => "1 resource", count => { (count) " resources" } } }
+    }
+}
+
+fn node_action(action: &NodeAction) -> Markup {
+    html! {
+        @match (action.action, action.fencing.as_deref().unwrap_or_default()) {
+            (NodeVerb::Fence, SWITCH_ON) => { b { "Unfence" } }
+            (NodeVerb::Fence, how) => { b.fence { "Fence" } " (" (how) ")" }
+            (NodeVerb::Shutdown, _) => { b { "Shut down" } }
+        }
+        ": " (action.reason.text)
+    }
+}
+
+fn service_row(service: &Service<'_>, absences: &Absences<'_>) -> Markup {
+    let name = html! {
+        (service.name)
+        @if let Some(collective) = service.collective { " " small { "in " (collective) } }
+        @if let Some(restriction) = service.restriction { " " small { b { (restriction) } } }
     };
-    format!("<b class=\"{class}\">{condition}</b> <small>{services}</small>")
-}
-
-fn node_action(action: &NodeAction) -> String {
-    let reason = Escaped(&action.reason.text);
-    match (action.action, action.fencing.as_deref().unwrap_or_default()) {
-        (NodeVerb::Fence, SWITCH_ON) => format!("<b>Unfence</b>: {reason}"),
-        (NodeVerb::Fence, how) => format!("<b class=\"fence\">Fence</b> ({}): {reason}", Escaped(how)),
-        (NodeVerb::Shutdown, _) => format!("<b>Shut down</b>: {reason}"),
-    }
-}
-
-fn service_row(page: &mut String, service: &Service<'_>, absences: &Absences<'_>) {
-    begin_row(page, service.changes(), &Escaped(service.name).to_string());
-    if let Some(collective) = service.collective {
-        let _ = write!(page, " <small>in {}</small>", Escaped(collective));
-    }
-    if let Some(restriction) = service.restriction {
-        let _ = write!(page, " <small><b>{restriction}</b></small>");
-    }
-    page.push_str("</th>");
-    for (places, others) in [(&service.before, &service.after), (&service.after, &service.before)] {
-        let _ = write!(page, "<td>{}</td>", service_states(places, others));
-    }
-    let actions: Vec<String> = service.actions.iter().map(|action| service_action(action, absences)).collect();
-    let _ = writeln!(page, "<td>{}</td></tr>", actions.join("<br>"));
+    let states = [service_states(&service.before, &service.after), service_states(&service.after, &service.before)];
+    row(service.changes(), &name, states, service.actions.iter().map(|action| service_action(action, absences)))
 }
 
 /// Lists the nodes for each state. Those that differ from the other moment come first, and are marked.
-fn service_states(places: &Places<'_>, others: &Places<'_>) -> String {
-    if places.is_empty() {
-        return "<b>Stopped</b>".to_owned();
+fn service_states(places: &Places<'_>, others: &Places<'_>) -> Markup {
+    let mut states: BTreeMap<&str, Vec<(&str, bool)>> = BTreeMap::new();
+    for (node, state) in places {
+        states.entry(state).or_default().push((node, others.get(node) != Some(state)));
     }
-    let mut states: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-    let (same, new): (Vec<_>, Vec<_>) = places.iter().partition(|(node, state)| others.get(*node) == Some(state));
-    for (places, class) in [(new, " class=\"new\""), (same, "")] {
-        for (node, state) in places {
-            states.entry(state).or_default().push(format!("<i{class}>{}</i>", Escaped(node)));
+    states.values_mut().for_each(|nodes| nodes.sort_by_key(|&(_, is_new)| !is_new));
+    html! {
+        @if states.is_empty() { b { "Stopped" } }
+        @for (line, (state, nodes)) in states.into_iter().enumerate() {
+            @if line > 0 { br; }
+            b class=(if state == FAILED { "bad" } else { "good" }) { (state) } " "
+            @for (index, (node, is_new)) in nodes.into_iter().enumerate() {
+                @if index > 0 { ", " }
+                i class=[is_new.then_some("new")] { (node) }
+            }
         }
     }
-    let states = states.into_iter().map(|(state, nodes)| {
-        let class = if state == FAILED { "bad" } else { "good" };
-        format!("<b class=\"{class}\">{state}</b> {}", nodes.join(", "))
-    });
-    states.collect::<Vec<String>>().join("<br>")
 }
 
-fn service_action(action: &ResourceAction, absences: &Absences<'_>) -> String {
-    let mut line = format!("<b>{}</b>", action.action.as_str());
-    if action.promotes_besides() {
-        line += " and <b>Promote</b>";
-    }
-    match (&action.origin, &action.destination) {
-        (Some(from), Some(to)) if from != to => {
-            let _ = write!(line, " from <i>{}</i> to <i>{}</i>", Escaped(from), Escaped(to));
+fn service_action(action: &ResourceAction, absences: &Absences<'_>) -> Markup {
+    html! {
+        b { (action.action.as_str()) }
+        @if action.promotes_besides() { " and " b { "Promote" } }
+        @match (&action.origin, &action.destination) {
+            (Some(from), Some(to)) if from != to => { " from " i { (from) } " to " i { (to) } }
+            (_, Some(node)) | (Some(node), None) => { " on " i { (node) } }
+            (None, None) => {}
         }
-        (_, Some(at)) | (Some(at), None) => {
-            let _ = write!(line, " on <i>{}</i>", Escaped(at));
-        }
-        (None, None) => {}
+        @for absence in absences.get(action.resource.as_str()).into_iter().flatten() { ", " (absence) }
+        @if action.blocked { " " strong { "(can't be done)" } }
+        @if let Some(reason) = &action.reason { ": " (reason.text) }
     }
-    if let Some(absence) = absences.get(action.resource.as_str()) {
-        line.push_str(absence);
-    }
-    if action.blocked {
-        line.push_str(" <strong>(can't be done)</strong>");
-    }
-    if let Some(reason) = &action.reason {
-        let _ = write!(line, ": {}", Escaped(&reason.text));
-    }
-    line
 }

@@ -1,51 +1,54 @@
 //! The section with the transition: its steps as a drawing and as a list.
 
 use std::borrow::Cow;
-use std::fmt::Write;
 
-use crate::cib::Escaped;
+use maud::{Markup, html};
+
 use crate::transition::{ElementKind, GraphAction, Transition};
 
 use super::drawing;
 use super::layers::{self, Placed};
 use super::nodes::SWITCH_ON;
 
-pub(super) fn section(transition: Option<&Transition>) -> String {
+pub(super) fn section(transition: Option<&Transition>) -> Markup {
     let placed = transition.map(layers::arrange).unwrap_or_default();
-    let mut page = String::from("<section id=\"transition\">\n<h2>Transition</h2>\n");
-    if placed.is_empty() {
-        return page + "<p>There is nothing to do.</p>\n</section>\n";
-    }
     let steps: Vec<&[Placed<'_>]> = placed.chunk_by(|a, b| a.layer == b.layer).collect();
-    let _ = write!(
-        page,
-        "<p>Actions in the same column can run at the same time.</p>\n\
-         <div class=\"controls\" role=\"group\" aria-label=\"Steps\" hidden>\
-         <button type=\"button\" data-go=\"first\">First</button> <button type=\"button\" data-go=\"back\">Back</button> \
-         <button type=\"button\" data-go=\"next\">Next</button> <button type=\"button\" data-go=\"last\">Last</button> \
-         <output aria-live=\"polite\" data-steps=\"{}\"></output> <small>or use the arrow keys, Home and End</small></div>\n",
-        steps.len()
-    );
-    page.push_str(&drawing::svg(&steps));
-    page.push_str("<ol class=\"steps list\">\n");
-    for (number, step) in (1..).zip(steps) {
-        let _ = write!(page, "<li value=\"{number}\" data-step=\"{number}\"><ul>");
-        step.iter().for_each(|at| item(&mut page, &at.synapse.action));
-        page.push_str("</ul></li>\n");
+    html! {
+        section #transition {
+            h2 { "Transition" }
+            @if steps.is_empty() { p { "There is nothing to do." } } @else {
+                p { "Actions in the same column can run at the same time." }
+                (controls(steps.len()))
+                (drawing::svg(&steps))
+                ol.steps.list {
+                    @for (number, step) in (1_usize..).zip(&steps) {
+                        li value=(number) data-step=(number) { ul { @for placed in *step { (item(placed.action)) } } }
+                    }
+                }
+            }
+        }
     }
-    page + "</ol>\n</section>\n"
 }
 
-fn item(page: &mut String, action: &GraphAction) {
-    let class = if fencing(action).is_some() { " class=\"fence\"" } else { "" };
-    let _ = write!(page, "<li{class}>{}", Escaped(&title(action)));
-    if let Some(node) = action.attribute("on_node") {
-        let _ = write!(page, " on <i>{}</i>", Escaped(node));
+/// The buttons that go through the steps. The script makes them work, and shows them.
+fn controls(steps: usize) -> Markup {
+    html! {
+        div.controls role="group" aria-label="Steps" hidden {
+            @for (target, text) in [("first", "First"), ("back", "Back"), ("next", "Next"), ("last", "Last")] {
+                button type="button" data-go=(target) { (text) } " "
+            }
+            output aria-live="polite" data-steps=(steps) {} " " small { "or use the arrow keys, Home and End" }
+        }
     }
-    if action.kind == ElementKind::Pseudo {
-        page.push_str(" <small>(nothing is executed)</small>");
+}
+
+fn item(action: &GraphAction) -> Markup {
+    html! {
+        li class=[fencing(action).map(|_| "fence")] {
+            (title(action))
+            @if let Some(node) = action.attribute("on_node") { " on " i { (node) } }
+        }
     }
-    page.push_str("</li>");
 }
 
 /// Returns how an action fences a node. Switching a node on isn't fencing.

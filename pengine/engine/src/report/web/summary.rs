@@ -1,30 +1,32 @@
 //! The section at the top: whether everything is well, and how much happens.
 
 use std::collections::{BTreeSet, HashMap};
-use std::fmt::Write;
+
+use maud::{Markup, html};
 
 use crate::analysis::check::Findings;
-use crate::cib::Escaped;
 use crate::model::Severity;
 use crate::report::document::Verb;
 
 use super::nodes::Node;
 use super::services::Service;
 
-/// What the cluster can do with services, as one of them and as several do it. The first entries are always shown.
+/// What the cluster can do with resources, as one of them and as several do it. The first entries are always shown.
 const VERBS: [(Verb, &str, &str); 10] = [
-    (Verb::Start, "service starts", "services start"),
-    (Verb::Stop, "service stops", "services stop"),
-    (Verb::Move, "service moves", "services move"),
-    (Verb::Restart, "service restarts", "services restart"),
-    (Verb::Promote, "service is promoted", "services are promoted"),
-    (Verb::Demote, "service is demoted", "services are demoted"),
-    (Verb::Migrate, "service migrates", "services migrate"),
-    (Verb::Recover, "service is recovered", "services are recovered"),
-    (Verb::Reload, "service reloads", "services reload"),
-    (Verb::RePromote, "service is promoted again", "services are promoted again"),
+    (Verb::Start, "resource starts", "resources start"),
+    (Verb::Stop, "resource stops", "resources stop"),
+    (Verb::Move, "resource moves", "resources move"),
+    (Verb::Restart, "resource restarts", "resources restart"),
+    (Verb::Promote, "resource is promoted", "resources are promoted"),
+    (Verb::Demote, "resource is demoted", "resources are demoted"),
+    (Verb::Migrate, "resource migrates", "resources migrate"),
+    (Verb::Recover, "resource is recovered", "resources are recovered"),
+    (Verb::Reload, "resource reloads", "resources reload"),
+    (Verb::RePromote, "resource is promoted again", "resources are promoted again"),
 ];
 const ALWAYS_SHOWN: usize = 5;
+/// The headline names so many nodes or resources. More are counted.
+const MOST_NAMED: usize = 3;
 
 pub(super) fn section(
     maintenance: bool,
@@ -33,37 +35,42 @@ pub(super) fn section(
     services: &[Service<'_>],
     found: &Findings,
     named: &[String],
-) -> String {
+) -> Markup {
     let changes = nodes.iter().any(Node::changes) || services.iter().any(Service::changes);
     let mut problems = problems(maintenance, failed, nodes, services);
     // Without a count, the worst problem itself is the headline.
-    let (headline, named) = named.split_at(usize::from(problems.is_empty() && !named.is_empty()));
-    problems.extend(headline.iter().cloned());
-    let named: String = named.iter().map(|problem| format!("<p>{}.</p>\n", Escaped(problem))).collect();
-    let (class, verdict) = verdict(&problems, mistakes(found), changes);
-    let mut page =
-        format!("<section id=\"summary\">\n<p class=\"verdict {class}\">{verdict}</p>\n{named}<ul class=\"counts\">\n");
-    page.push_str(&count(number(nodes, Node::is_fenced), "node is to be fenced", "nodes are to be fenced", "#plan", "Fence"));
+    let (worst, named) = named.split_at(usize::from(problems.is_empty() && !named.is_empty()));
+    problems.extend(worst.iter().cloned());
+    let mistakes = mistakes(found);
+    let (class, headline) = headline(&problems, mistakes, changes);
     let numbers = services_by_verb(services);
-    for (at, (verb, one, several)) in VERBS.into_iter().enumerate() {
-        let number = numbers.get(verb.as_str()).copied().unwrap_or_default();
-        if number > 0 || at < ALWAYS_SHOWN {
-            page.push_str(&count(number, one, several, "#plan", verb.as_str()));
+    html! {
+        section #summary {
+            div.banner.(class) {
+                div {
+                    p.headline { (headline) }
+                    @if mistakes > 0 {
+                        p { "The configuration has " (mistakes) @if mistakes == 1 { " likely mistake." } @else { " likely mistakes." } }
+                    }
+                }
+            }
+            @if !named.is_empty() { ul.problems { @for problem in named { li.bad { (problem) "." } } } }
+            ul.counts {
+                (count(nodes.iter().filter(|node| node.is_fenced()).count(), ["node is to be fenced", "nodes are to be fenced"], "#plan", "Fence"))
+                @for (index, (verb, one, several)) in VERBS.into_iter().enumerate() {
+                    @let number = numbers.get(verb.as_str()).copied().unwrap_or_default();
+                    @if number > 0 || index < ALWAYS_SHOWN { (count(number, [one, several], "#plan", verb.as_str())) }
+                }
+                (count(found.findings.len(), ["finding of the check", "findings of the check"], "#findings", ""))
+            }
         }
     }
-    page.push_str(&count(found.findings.len(), "finding of check", "findings of check", "#findings", ""));
-    page + "</ul>\n</section>\n"
 }
 
-/// Writes a number that leads to its details. The script then shows only those with this action.
-fn count(number: usize, one: &str, several: &str, target: &str, action: &str) -> String {
-    match number {
-        0 => format!("<li class=\"none\"><span><strong>0</strong> {several}</span></li>\n"),
-        _ => {
-            let what = if number == 1 { one } else { several };
-            format!("<li><a href=\"{target}\" data-state=\"{action}\"><strong>{number}</strong> {what}</a></li>\n")
-        }
-    }
+/// A number that leads to its details. The script then shows only those with this action.
+fn count(number: usize, [one, several]: [&str; 2], target: &str, action: &str) -> Markup {
+    let text = html! { strong { (number) } " " (if number == 1 { one } else { several }) };
+    html! { @if number == 0 { li.none { span { (text) } } } @else { li { a href=(target) data-state=(action) { (text) } } } }
 }
 
 fn services_by_verb(services: &[Service<'_>]) -> HashMap<&'static str, usize> {
@@ -77,45 +84,51 @@ fn services_by_verb(services: &[Service<'_>]) -> HashMap<&'static str, usize> {
     numbers
 }
 
-fn number<T>(all: &[T], has: impl Fn(&T) -> bool) -> usize {
-    all.iter().filter(|entry| has(entry)).count()
-}
-
 /// Counts the findings that say that something is wrong.
 fn mistakes(found: &Findings) -> usize {
     found.findings.iter().filter(|finding| finding.severity >= Severity::Warning).count()
 }
 
 /// Says what is wrong with the cluster itself.
-fn problems(maintenance: bool, failed: usize, nodes: &[Node<'_>], services: &[Service<'_>]) -> Vec<String> {
+fn problems<'r>(maintenance: bool, failed: usize, nodes: &[Node<'r>], services: &[Service<'r>]) -> Vec<String> {
+    let node_names = |has: fn(&Node<'r>) -> bool| Vec::from_iter(nodes.iter().filter(|node| has(node)).map(|node| node.name));
+    let service_names = |has: fn(&Service<'r>) -> bool| {
+        Vec::from_iter(services.iter().filter(|service| has(service)).map(|service| service.name))
+    };
+    let counted = |number: usize, one: &str, several: &str| match number {
+        0 => None,
+        1 => Some(format!("One {one}")),
+        _ => Some(format!("{number} {several}")),
+    };
     let blocked = services.iter().flat_map(|service| &service.actions).filter(|action| action.blocked).count();
-    let counts = [
-        (number(nodes, Node::is_fenced), "node has to be fenced", "nodes have to be fenced"),
-        (number(nodes, Node::stays_down), "node is down", "nodes are down"),
-        (number(services, Service::is_missing), "service doesn't run afterwards", "services don't run afterwards"),
-        (number(services, Service::stays_failed), "service stays failed", "services stay failed"),
-        (number(services, Service::loses_promotion), "service is no longer promoted", "services are no longer promoted"),
-        (failed, "operation has failed", "operations have failed"),
-        (blocked, "planned action can't be done", "planned actions can't be done"),
+    let problems = [
+        maintenance.then(|| "The cluster is in maintenance mode".to_owned()),
+        statement(&node_names(Node::is_fenced), "nodes", ["has to be fenced", "have to be fenced"]),
+        statement(&node_names(Node::stays_down), "nodes", ["is down", "are down"]),
+        statement(&service_names(Service::is_missing), "resources", ["will not run", "will not run"]),
+        statement(&service_names(Service::stays_failed), "resources", ["stays failed", "stay failed"]),
+        statement(&service_names(Service::loses_promotion), "resources", ["loses its primary", "lose their primaries"]),
+        counted(failed, "operation has failed", "operations have failed"),
+        counted(blocked, "planned action can't be done", "planned actions can't be done"),
     ];
-    let mut problems: Vec<String> = maintenance.then(|| "the cluster is in maintenance mode".to_owned()).into_iter().collect();
-    let counts = counts.into_iter().filter(|&(number, ..)| number > 0);
-    problems.extend(counts.map(|(number, one, several)| format!("{number} {}", if number == 1 { one } else { several })));
-    problems
+    problems.into_iter().flatten().collect()
 }
 
-/// Returns the class and the text of the line that says whether everything is well.
-fn verdict(problems: &[String], mistakes: usize, changes: bool) -> (&'static str, String) {
-    let (class, mut line) = match (problems, mistakes, changes) {
-        ([], 0, false) => return ("good", "Everything is well. There is nothing to do.".to_owned()),
-        ([], 0, true) => return ("good", "Nothing is wrong. The cluster only has to carry out the plan.".to_owned()),
-        ([], ..) => ("notable", "The cluster is well, but its configuration isn't: ".to_owned()),
-        _ => ("bad", format!("Not everything is well: {}", problems.join(", "))),
-    };
-    if mistakes > 0 {
-        let separator = if problems.is_empty() { "" } else { ", " };
-        let what = if mistakes == 1 { "likely mistake" } else { "likely mistakes" };
-        let _ = write!(line, "{separator}check finds {mistakes} {what}");
+/// Says something about a few names, or about the number of many.
+fn statement(names: &[&str], kind: &str, [one, several]: [&str; 2]) -> Option<String> {
+    Some(match names.split_last()? {
+        (only, []) => format!("{only} {one}"),
+        _ if names.len() > MOST_NAMED => format!("{} {kind} {several}", names.len()),
+        (last, others) => format!("{} and {last} {several}", others.join(", ")),
+    })
+}
+
+/// Returns the class and the text of the line that says whether the cluster is healthy.
+fn headline(problems: &[String], mistakes: usize, changes: bool) -> (&'static str, String) {
+    if !problems.is_empty() {
+        return ("bad", format!("{}.", problems.join(". ")));
     }
-    (class, line + ".")
+    let text =
+        if changes { "Nothing has failed. The cluster only has to carry out its plan." } else { "The cluster is healthy." };
+    (if mistakes > 0 { "notable" } else { "good" }, text.to_owned())
 }

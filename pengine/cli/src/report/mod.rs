@@ -1,31 +1,33 @@
 //! `pengine report`: writes an HTML page about a cluster and its planned actions.
 
+mod page;
+
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use pengine::audit::{self, Audit, Premises};
 use pengine::careful::{Policy, decide};
 use pengine::check::{check_language, check_parsed};
-use pengine::cib::Escaped;
 use pengine::crm_language::is_language;
 use pengine::explain::ScoreSheet;
 use pengine::interruption::interruptions;
 use pengine::record::{FAILED_FENCING, nodes_with_attribute};
 use pengine::report::fencing_caveats;
 use pengine::report::web::{
-    FILTER, SCRIPT, STYLE, failures_section, findings_section, plan_section, scores_section, summary_with_problems,
-    transition_section,
+    failures_section, findings_section, plan_section, scores_section, summary_with_problems, transition_section,
 };
 use pengine::simulate::{EffectiveTime, SessionOptions, simulate_report};
 use pengine::wanted::Circumstances;
-use pengine::{Cib, Settings, is_of_pengined};
-use pengine_controller::verdict::{IssueKind, Verdict};
+use pengine::{Cib, Rebalancing, Settings, is_of_pengined};
+use pengine_controller::verdict::{Issue, IssueKind, Verdict, short_list};
 
 use super::answer;
 use super::input::{InputArgs, Source};
 use super::output::NewFile;
 use super::pasted::{is_lone_configuration, whole_cib};
 use super::socket::SocketArg;
-use super::{CommandError, language_errors, real_now, status};
+use super::{CommandError, language_errors, parallel, real_now, status};
+use page::Page;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -37,7 +39,7 @@ Examples:
 Exit status: 0 for success, 64 for wrong usage, 65 if the file can't be read, 74 or 105 if the page can't be written, 78 if the file is
 not a usable CIB.";
 
-/// Write an HTML page with the state, the plan, the scores and the findings
+/// Write an HTML page with the state, the audit, the findings, the plan and the scores
 ///
 /// The page is one file and works offline. It supports the keyboard and the dark mode of the browser.
 #[derive(Debug, Args)]
@@ -51,6 +53,9 @@ pub struct ReportArgs {
     /// Use this time instead of the CIB's time or the clock
     #[arg(short = 't', long, value_name = "DATETIME", allow_hyphen_values = true)]
     set_datetime: Option<String>,
+    /// Leave out the audit, which can take minutes in a large cluster
+    #[arg(long)]
+    no_audit: bool,
 }
 
 /// Writes the page. Returns the exit status.
@@ -59,7 +64,7 @@ pub(super) fn run(args: &ReportArgs, socket: &SocketArg) -> Result<u8, CommandEr
     let text = source.read_text_or_bundle()?;
     let cib = source.parse(&text)?;
     let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };
-    let page = page(&source, &text, cib, args.set_datetime.as_deref())?;
+    let page = page(&source, &text, cib, args)?.to_html();
     let path = &args.output;
     if path == Path::new("-") {
         answer::write(page)?;
@@ -76,12 +81,15 @@ pub(super) fn run(args: &ReportArgs, socket: &SocketArg) -> Result<u8, CommandEr
 }
 
 /// Schedules and simulates a CIB, and makes the page.
-fn page(source: &Source, text: &str, mut cib: Cib, datetime: Option<&str>) -> Result<String, CommandError> {
+fn page(source: &Source, text: &str, mut cib: Cib, args: &ReportArgs) -> Result<Page, CommandError> {
+    let datetime = args.set_datetime.as_deref();
     let internal_error = |error: &dyn std::fmt::Display| CommandError::new(status::SOFTWARE, error);
     cib.note_given_time(datetime);
     let now = EffectiveTime::of(&cib, datetime, real_now()).now;
     let sanitized = source.may_be_sanitized();
-    let settings = Settings { now, sanitized, keep_causes: true, ..Settings::default() };
+    let plain = Settings { now, sanitized, ..Settings::default() };
+    let settings = Settings { keep_causes: true, ..plain.clone() };
+    let audit = (!args.no_audit).then(|| audited(&cib, &plain)).transpose()?;
     Policy::name_in(&mut cib);
     let sheets: Vec<ScoreSheet> = decide(&cib, &settings, Policy::named_in(&cib)).score_sheets().collect();
     let findings = if is_language(text) {
@@ -103,17 +111,29 @@ fn page(source: &Source, text: &str, mut cib: Cib, datetime: Option<&str>) -> Re
     let (session, report) = simulate_report(cib, &options).map_err(|error| internal_error(&error))?;
     let transition = session.transition.as_ref();
     let interruptions = transition.map(|transition| interruptions(&input, transition)).unwrap_or_default();
-    // In the order in which a reader needs them.
-    let sections = [
-        &summary_with_problems(&report, &findings, &problems_of_resources(&input, &settings)),
-        &failures_section(&report),
-        FILTER,
-        &plan_section(&report, &interruptions),
-        &findings_section(text, &findings),
-        &transition_section(transition),
-        &scores_section(&report, &sheets),
-    ];
-    Ok(assemble(&source.name(), &sections.concat()))
+    Ok(Page {
+        cluster: input.cluster_name().map(str::to_owned),
+        source: source.name(),
+        time: input.zone_or_utc().format(now, "%F %T %Z"),
+        summary: summary_with_problems(&report, &findings, &problems_of_resources(&input, &settings)),
+        rebalancing: Rebalancing::of(&input, &plain),
+        failures: failures_section(&report),
+        audit,
+        findings: findings_section(text, &findings),
+        plan: plan_section(&report, &interruptions),
+        transition: transition_section(transition),
+        scores: scores_section(&report, &sheets),
+    })
+}
+
+/// Tries each single failure. A cluster that can't be audited still gets its report, so the inner error is for the page.
+fn audited(cib: &Cib, settings: &Settings) -> Result<Result<audit::Verdict, String>, CommandError> {
+    let audit = match Audit::begin_with(cib, settings, &Premises::default()) {
+        Ok(audit) => audit,
+        Err(error) => return Ok(Err(error.to_string())),
+    };
+    let reports = parallel::map(&audit.scenarios(1), None, "scenarios", |scenario| audit.carry_out(scenario))?;
+    Ok(Ok(audit.verdict(audit.report(reports))))
 }
 
 /// The first problems of resources, as `status` names them. Failures and nodes have sections of their own.
@@ -122,42 +142,15 @@ fn problems_of_resources(cib: &Cib, settings: &Settings) -> Vec<String> {
     let fencing_fails = !nodes_with_attribute(cib, FAILED_FENCING).is_empty();
     let verdict =
         Verdict::of(cib, settings, Circumstances { is_careful: is_of_pengined(cib), fencing_fails, ..Circumstances::default() });
-    let mut problems = verdict.problems().filter(|issue| matches!(issue.what, IssueKind::Unmet(_) | IssueKind::Duplicate(_)));
-    let mut lines: Vec<String> = problems.by_ref().take(SHOWN).map(ToString::to_string).collect();
-    lines.extend(Some(problems.count()).filter(|&more| more > 0).map(|more| format!("And {more} more")));
+    let problems = verdict.problems().filter(|issue| matches!(issue.what, IssueKind::Unmet(_) | IssueKind::Duplicate(_)));
+    let groups = Issue::grouped(problems);
+    let (shown, others) = groups.split_at(groups.len().min(SHOWN));
+    let line = |alike: &Vec<&Issue>| match &alike[1..] {
+        [] => alike[0].to_string(),
+        rest => format!("{}. The same applies to {}", alike[0], short_list(rest.iter().map(|issue| issue.subject()))),
+    };
+    let mut lines: Vec<String> = shown.iter().map(line).collect();
+    lines.extend((!others.is_empty()).then(|| format!("And {} more", others.concat().len())));
     lines.extend(fencing_caveats(cib, settings).iter().map(|text| text.trim_end_matches('.').to_owned()));
     lines
-}
-
-/// Puts the page together.
-fn assemble(name: &str, sections: &str) -> String {
-    let name = Escaped(name);
-    format!(
-        r##"<!DOCTYPE html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'">
-<title>Cluster report: {name}</title>
-<style>
-{STYLE}</style>
-<script>
-{SCRIPT}</script>
-</head>
-<body>
-<header>
-<h1>Cluster report</h1>
-<p>{name}</p>
-<nav aria-label="Sections">
-<a href="#plan">Plan</a> <a href="#findings">Findings</a> <a href="#transition">Transition</a> <a href="#scores">Scores</a>
-</nav>
-</header>
-<main>
-{sections}</main>
-</body>
-</html>
-"##
-    )
 }
