@@ -5,7 +5,7 @@ use std::sync::PoisonError;
 use maud::{DOCTYPE, Markup, html};
 
 use crate::icons::{SHAPES, icon};
-use crate::links::{CHANGES, CONSTRAINTS, CREATE, EDIT, FENCING, OPTIONS, PRACTICE};
+use crate::links::{CHANGES, CONSTRAINTS, CREATE, EDIT, FENCING, MANUAL, OPTIONS, PRACTICE};
 use crate::session::{Rights, Session, User};
 
 /// The path, the name and the icon of a page.
@@ -37,8 +37,9 @@ pub(crate) fn page(session: &Session, path: &str, title: &str, content: &Markup)
     document(
         &cluster.as_ref().map_or_else(|| title.to_owned(), |cluster| format!("{title} · {cluster}")),
         &html! {
+            a.skip href="#content" { "Skip to the content" }
             header {
-                a.brand href="/" { "pengine" }
+                a.brand href="/" { "pengine" small title="The version of the console" { (env!("CARGO_PKG_VERSION")) } }
                 @if let Some(cluster) = &cluster { strong.cluster { (cluster) } }
                 nav aria-label="Pages" {
                     @let may_change = session.user.rights != Rights::Look;
@@ -51,6 +52,8 @@ pub(crate) fn page(session: &Session, path: &str, title: &str, content: &Markup)
                     @if collected > 0 {
                         a href=(CHANGES) aria-current=[(CHANGES == path).then_some("page")] { (icon("list-checks")) "Changes (" (collected) ")" }
                     }
+                    small { "Help" }
+                    a href=(MANUAL) aria-current=[(MANUAL == path).then_some("page")] { (icon("info")) "Manual" }
                 }
                 form method="post" action="/logout" {
                     (token_field(session))
@@ -64,7 +67,7 @@ pub(crate) fn page(session: &Session, path: &str, title: &str, content: &Markup)
                     a href=(PRACTICE) { "Break something" }
                 }
             }
-            main { (content) }
+            main #content { (content) }
         },
     )
 }

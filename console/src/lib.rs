@@ -25,6 +25,7 @@ mod history;
 mod icons;
 mod layout;
 mod links;
+mod manual;
 mod menu;
 mod node;
 pub mod overview;

@@ -14,6 +14,8 @@ pub(crate) const FENCING: &str = "/fencing";
 pub(crate) const OPTIONS: &str = "/options";
 /// The page with the configuration as text.
 pub(crate) const EDIT: &str = "/edit";
+/// The table of contents of the manual.
+pub(crate) const MANUAL: &str = "/manual/docs/SUMMARY.md";
 /// The page that breaks a practice cluster.
 pub(crate) const PRACTICE: &str = "/practice";
 

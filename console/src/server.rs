@@ -23,7 +23,7 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 use crate::access::{self, Accounts, PlainHttp};
 use crate::app::Shared;
 use crate::layout::bare_page;
-use crate::{assets, change, create, edit, forms, history, node, overview, practice, service, trial};
+use crate::{assets, change, create, edit, forms, history, manual, node, overview, practice, service, trial};
 use connections::Limited;
 pub(crate) use tls::TlsFiles;
 
@@ -132,6 +132,7 @@ fn routes(app: Shared) -> Router {
         .merge(trial::routes())
         .merge(history::routes())
         .merge(practice::routes())
+        .merge(manual::routes())
         .merge(access::routes().with_state(app.access.clone()))
         .merge(assets::routes())
         .fallback(not_found)

@@ -20,6 +20,11 @@ pub(crate) fn listed(names: &[&str]) -> String {
     }
 }
 
+/// Such as "1 step" or "2 steps".
+pub(crate) fn counted(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
+
 /// Names with the form of a verb that fits their number, such as "a and b are down".
 pub(crate) fn with_verb(names: &[&str], singular: &str, plural: &str) -> String {
     format!("{} {}", listed(names), if names.len() == 1 { singular } else { plural })

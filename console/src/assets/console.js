@@ -59,8 +59,9 @@ function replace(old, html) {
   template.innerHTML = html;
   const element = template.content.firstElementChild;
   const focused = old.contains(document.activeElement) && document.activeElement.getAttribute("href");
+  if (old.querySelector("#all[open]")) element.querySelector("#all")?.setAttribute("open", "");
   old.replaceWith(element);
-  if (!element.id.startsWith("board") && !element.id.startsWith("verdict")) element.classList.add("new");
+  if (!["board", "verdict", "digest"].includes(element.id)) element.classList.add("new");
   if (focused) element.querySelector(`[href="${CSS.escape(focused)}"]`)?.focus();
 }
 
@@ -97,7 +98,11 @@ function startFilter() {
   const form = byId("filter");
   if (!form) return;
   form.hidden = false;
-  form.addEventListener("input", filterServices);
+  form.addEventListener("input", () => {
+    // A search shows its results, also if the table is folded.
+    byId("all")?.setAttribute("open", "");
+    filterServices();
+  });
   form.addEventListener("submit", (event) => event.preventDefault());
   document.addEventListener("keydown", (event) => {
     if (event.key === "/" && !event.target.closest("input, textarea, select")) {

@@ -56,7 +56,8 @@
       theme,
       marks.of([]),
       EditorState.readOnly.of(text.readOnly),
-      EditorView.contentAttributes.of({ "aria-label": text.getAttribute("aria-label") }),
+      // The keyboard has to reach the text to scroll it, also if it is read-only.
+      EditorView.contentAttributes.of({ "aria-label": text.getAttribute("aria-label"), tabindex: "0" }),
       // If Chromium replaced a selection itself, it would try to keep the colours with inline styles, which the policy forbids.
       EditorView.domEventHandlers({
         beforeinput({ inputType, data }, view) {

@@ -43,6 +43,12 @@ impl View {
         self.verdict.issues().iter().filter(lacks_primary).map(Issue::subject).collect()
     }
 
+    /// The ids of the fence devices.
+    pub(crate) fn fence_devices(&self) -> BTreeSet<&str> {
+        let devices = self.status.resources.iter().filter(|found| found.agent.starts_with("stonith:"));
+        devices.map(|found| service_id(&found.id)).collect()
+    }
+
     /// The resources that should run, and are recorded on no node.
     pub(crate) fn down(&self) -> Down {
         let placed: BTreeSet<&str> =

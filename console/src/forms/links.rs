@@ -9,7 +9,7 @@ use crate::links::{encoded, path_below};
 use crate::session::{Rights, Session};
 
 /// The path of a form.
-pub(super) fn form_path(kind: &str, id: Option<&str>) -> String {
+pub(crate) fn form_path(kind: &str, id: Option<&str>) -> String {
     let path = format!("/forms/{kind}");
     id.map_or_else(|| path.clone(), |id| path_below(&path, id))
 }

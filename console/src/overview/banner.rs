@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use pengine::wanted::{Shortfall, Wanted};
 use pengine_controller::verdict::{Aftermath, Issue, IssueKind};
 
-use super::{Board, Condition};
+use super::{Board, Condition, Service, ServiceState};
 use crate::cluster::{Outage, View};
 use crate::icons::icon;
 use crate::links::{node_path, service_id};
@@ -68,7 +68,7 @@ impl Danger {
 }
 
 /// The banner for some problems. Each entry has those with one subject and one remedy.
-pub(super) fn element(view: &View, board: &Board, entries: &[&[&Issue]]) -> Markup {
+pub(super) fn element(view: &View, board: &Board, entries: &[Vec<&Issue>]) -> Markup {
     let problems = entries.concat();
     let outages = outages(view, board);
     let worst = problems.iter().map(|issue| Danger::of(issue)).max();
@@ -106,17 +106,31 @@ fn count(problems: usize) -> String {
 
 /// A sentence each for the resources that are down, that have no primary, and that may be down.
 fn outages(view: &View, board: &Board) -> Vec<String> {
-    let down = Vec::from_iter(view.verdict.down());
-    let headless = Vec::from_iter(view.without_primary().into_iter().filter(|name| !down.contains(name)));
     let missing = view.down();
     let unknown = board.services.iter().filter(|row| board.is_unknown(row) || missing.get(&row.id) == Some(&Outage::Possible));
-    let unknown: Vec<&str> = unknown.map(|row| row.id.as_str()).collect();
+    let has_primary = |row: &&Service| row.places.iter().any(|(_, place)| place.state == ServiceState::Promoted);
+    let (doubtful_primaries, unknown): (Vec<&Service>, Vec<&Service>) = unknown.partition(has_primary);
+    let doubtful_primaries = Vec::from_iter(doubtful_primaries.iter().map(|row| row.id.as_str()));
+    let mut unknown = Vec::from_iter(unknown.iter().map(|row| row.id.as_str()));
+    let mut down = Vec::from_iter(view.verdict.down());
+    let headless = Vec::from_iter(
+        view.without_primary().into_iter().filter(|name| !down.contains(name) && !doubtful_primaries.contains(name)),
+    );
+    // No user notices that a fence device is down, so it is named only if nothing else is.
+    let devices = view.fence_devices();
+    if [&down, &headless, &doubtful_primaries, &unknown].into_iter().flatten().any(|name| !devices.contains(name)) {
+        down.retain(|name| !devices.contains(name));
+        unknown.retain(|name| !devices.contains(name));
+    }
     let unclean = nodes_that_are(Condition::Unclean, board);
     let until = if unclean.is_empty() { String::new() } else { format!(" until {} fenced", with_verb(&unclean, "is", "are")) };
+    let doubts = [(doubtful_primaries, "may have no primary"), (unknown, "may be down")];
+    let doubts = doubts.iter().filter(|(names, _)| !names.is_empty()).map(|(names, doubt)| format!("{} {doubt}", listed(names)));
+    let doubts = Vec::from_iter(doubts);
     let sentences = [
         (!down.is_empty()).then(|| with_verb(&down, "is down.", "are down.")),
         (!headless.is_empty()).then(|| with_verb(&headless, "has no primary.", "have no primary.")),
-        (!unknown.is_empty()).then(|| format!("{} may be down{until}.", listed(&unknown))),
+        (!doubts.is_empty()).then(|| format!("{}{until}.", doubts.join(", and "))),
     ];
     let mut sentences: Vec<String> = sentences.into_iter().flatten().collect();
     // Danger to data comes before downtime.

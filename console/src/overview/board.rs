@@ -11,6 +11,11 @@ use crate::links::service_id;
 /// The word for the state of a service on a node that has to be fenced.
 pub(super) const UNKNOWN: &str = "unknown";
 
+/// Up to this number of nodes, the table has a column for each.
+const MOST_COLUMNS: usize = 8;
+/// A table with more services than these is folded.
+const MOST_ROWS: usize = 40;
+
 /// All nodes and services.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Board {
@@ -59,14 +64,18 @@ impl Condition {
         self == Self::Online
     }
 
-    /// The condition as a coloured label.
-    pub(crate) fn badge(self) -> Markup {
-        let class = match self {
+    /// The class of its colour.
+    pub(super) fn class(self) -> &'static str {
+        match self {
             Self::Online => "good",
             Self::Standby | Self::Maintenance => "notable",
             Self::Offline | Self::Unclean => "bad",
-        };
-        html! { small.badge.(class) { (self.as_str()) } }
+        }
+    }
+
+    /// The condition as a coloured label.
+    pub(crate) fn badge(self) -> Markup {
+        html! { small.badge.(self.class()) { (self.as_str()) } }
     }
 
     /// The condition in a word or two.
@@ -201,6 +210,21 @@ impl Board {
         }
         services.iter_mut().for_each(|service| service.places.sort_by_key(|(column, _)| *column));
         Self { nodes, services }
+    }
+
+    /// Whether the table has a column for each node. With many nodes, each row names its own instead.
+    pub(super) fn has_columns(&self) -> bool {
+        self.nodes.len() <= MOST_COLUMNS
+    }
+
+    /// Whether the table is too long to be read from top to bottom.
+    pub(super) fn is_long(&self) -> bool {
+        self.services.len() > MOST_ROWS
+    }
+
+    /// Whether the table alone doesn't show the state at a glance.
+    pub(super) fn is_large(&self) -> bool {
+        self.is_long() || !self.has_columns()
     }
 
     /// Whether a service, or its primary, is only on nodes that have to be fenced.

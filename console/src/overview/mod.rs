@@ -2,6 +2,7 @@
 
 mod banner;
 mod board;
+mod digest;
 mod fates;
 mod first_steps;
 mod live;
@@ -37,6 +38,7 @@ async fn overview(Visitor(session): Visitor, State(app): State<Shared>) -> Resul
             }
             (verdict::element(&session, &view, &board))
             (fates::line(fates::Knowledge::Coming, &board, &view.down()))
+            (digest::element(&board, &view.down()))
             (table::filter(&board))
             (table::board_element(&board, &view.down()))
         }

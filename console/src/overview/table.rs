@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 use maud::{Markup, html};
 
 use super::board::{Board, Column, Condition, Place, Service, State, UNKNOWN};
-use super::fates;
+use super::{digest, fates};
 use crate::cluster::{Down, Outage};
 use crate::links::{node_path, service_path};
+use crate::words::counted;
 
-/// Up to this number of nodes, the cells have words. Otherwise they have signs only, and the words appear as a hint.
-const WIDE: usize = 8;
+/// So many nodes are named for each state of a service. More are counted.
+const NAMED: usize = 3;
 /// The id of the element with the table.
 const BOARD: &str = "board";
 
@@ -42,7 +43,12 @@ pub(super) fn filter(board: &Board) -> Markup {
 
 /// The element with the table. The page replaces it if there are other nodes or services.
 pub(super) fn board_element(board: &Board, down: &Down) -> Markup {
-    html! { div #(BOARD) { (marked_table(board, down)) } }
+    let table = marked_table(board, down);
+    html! {
+        div #(BOARD) {
+            @if board.is_long() { details #all { summary { "Show all " (board.services.len()) " resources" } (table) } } @else { (table) }
+        }
+    }
 }
 
 /// The whole table.
@@ -52,13 +58,17 @@ pub fn table(board: &Board) -> Markup {
 }
 
 fn marked_table(board: &Board, down: &Down) -> Markup {
-    let class = if board.nodes.len() > WIDE { "dense" } else { "wide" };
+    let columns = if board.has_columns() { board.nodes.len() } else { 1 };
     html! {
-        table.board.(class) hidden[board.services.is_empty()] {
+        table.board.wide.listed[!board.has_columns()] hidden[board.services.is_empty()] {
             thead {
                 tr {
                     th scope="col" { "Resource" }
-                    @for (at, node) in board.nodes.iter().enumerate() { (heading(at, node)) }
+                    @if board.has_columns() {
+                        @for (at, node) in board.nodes.iter().enumerate() { (heading(at, node)) }
+                    } @else {
+                        th scope="col" { "State" }
+                    }
                     th.fate scope="col" { "If its node fails" }
                 }
             }
@@ -66,7 +76,7 @@ fn marked_table(board: &Board, down: &Down) -> Markup {
                 tbody.member[rows[0].collective.is_some()] {
                     @if let Some(group) = &rows[0].collective {
                         tr.group {
-                            th scope="rowgroup" colspan=(board.nodes.len() + 2) { a href=(service_path(group)) { (group) } }
+                            th scope="rowgroup" colspan=(columns + 2) { a href=(service_path(group)) { (group) } }
                         }
                     }
                     @for (at, service) in (number..).zip(rows) { (row(at, service, board, down)) }
@@ -99,23 +109,56 @@ fn heading(at: usize, node: &Column) -> Markup {
     }
 }
 
-fn row(at: usize, service: &Service, board: &Board, down: &Down) -> Markup {
-    let summary = match () {
+/// The state of a whole service in a word, with what the verdict knows.
+pub(super) fn summary(service: &Service, board: &Board, down: &Down) -> &'static str {
+    match () {
         () if service.has_failed => service.summary(),
         () if board.is_unknown(service) || down.get(&service.id) == Some(&Outage::Possible) => UNKNOWN,
         () if down.contains_key(&service.id) => "down",
         () => service.summary(),
-    };
+    }
+}
+
+fn row(at: usize, service: &Service, board: &Board, down: &Down) -> Markup {
+    let summary = summary(service, board, down);
     let nodes: Vec<String> = service.places.iter().map(|(column, _)| column.to_string()).collect();
     html! {
         tr #{ "s" (at) } data-state=(summary) data-nodes=(nodes.join(" ")) {
-            th scope="row" {
-                a href=(service_path(&service.id)) { (service.id) }
-                @if service.is_unmanaged { " " small.badge.notable { "unmanaged" } }
-                @if service.places.is_empty() { " " small.badge.state { (service.pending.as_deref().unwrap_or(summary)) } }
-            }
-            (cells(service, board))
+            (name_cell(service, summary))
+            @if board.has_columns() { (cells(service, board)) } @else { (places_cell(service, board)) }
             (fates::cell(at, &html! {}))
+        }
+    }
+}
+
+pub(super) fn name_cell(service: &Service, summary: &str) -> Markup {
+    html! {
+        th scope="row" {
+            a href=(service_path(&service.id)) { (service.id) }
+            @if service.is_unmanaged { " " small.badge.notable { "unmanaged" } }
+            @if service.places.is_empty() { " " small.badge.state { (service.pending.as_deref().unwrap_or(summary)) } }
+        }
+    }
+}
+
+/// All places of a service in one cell, such as "promoted on alice, unpromoted on 15 nodes". The rarest state comes first.
+pub(super) fn places_cell(service: &Service, board: &Board) -> Markup {
+    let mut states: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    for (column, place) in &service.places {
+        let node = &board.nodes[*column];
+        let state = place.word(node);
+        states.entry((state, sign(place, state), place.pending.as_deref())).or_default().push(&node.name);
+    }
+    let mut states = Vec::from_iter(states);
+    states.sort_by_key(|(_, nodes)| nodes.len());
+    html! {
+        td.places {
+            @for ((state, sign, pending), nodes) in &states {
+                div class=(state) {
+                    span aria-hidden="true" { (sign) } (pending.unwrap_or(state)) " on "
+                    @if nodes.len() > NAMED { abbr title=(nodes.join(", ")) { (counted(nodes.len(), "node")) } } @else { (nodes.join(", ")) }
+                }
+            }
         }
     }
 }
@@ -135,19 +178,22 @@ fn cells(service: &Service, board: &Board) -> Markup {
     }
 }
 
-fn cell(place: &Place, column: &Column) -> Markup {
-    let (state, node) = (place.word(column), &column.name);
-    let sign = match place.state {
-        _ if state == UNKNOWN => "?",
+fn sign(place: &Place, word: &str) -> &'static str {
+    match place.state {
+        _ if word == UNKNOWN => "?",
         State::Started => "●",
         State::Unpromoted => "○",
         State::Promoted => "▲",
         State::Failed | State::Blocked => "✖",
-    };
+    }
+}
+
+fn cell(place: &Place, column: &Column) -> Markup {
+    let (state, node) = (place.word(column), &column.name);
     let text = place.pending.as_deref().unwrap_or(state);
     html! {
         td class=(state) title={ (text) " on " (node) } data-node=(node) data-pending[place.pending.is_some()] {
-            span aria-hidden="true" { (sign) } b { (text) }
+            span aria-hidden="true" { (sign(place, state)) } b { (text) }
         }
     }
 }
@@ -168,10 +214,14 @@ impl Changes {
     }
 
     pub(super) fn between_marked((old, was_down): (&Board, &Down), (new, down): (&Board, &Down)) -> Self {
+        let digest = digest::element(new, down).into_string();
+        let digest = (digest != digest::element(old, was_down).0).then(|| (digest::ID.to_owned(), digest));
         if !new.has_layout_of(old) {
-            return Self { elements: BTreeMap::from([(BOARD.to_owned(), board_element(new, down).into_string())]) };
+            return Self {
+                elements: digest.into_iter().chain([(BOARD.to_owned(), board_element(new, down).into_string())]).collect(),
+            };
         }
-        let heads = new.nodes.iter().zip(&old.nodes).enumerate().filter(|(_, (new, old))| new != old);
+        let heads = new.nodes.iter().zip(&old.nodes).enumerate().filter(|(_, (now, before))| new.has_columns() && now != before);
         let heads = heads.map(|(at, (node, _))| (format!("n{at}"), heading(at, node).into_string()));
         let looks_different = |service: &Service| {
             down.get(&service.id) != was_down.get(&service.id)
@@ -180,7 +230,7 @@ impl Changes {
         let rows =
             new.services.iter().zip(&old.services).enumerate().filter(|(_, (new, old))| new != old || looks_different(new));
         let rows = rows.map(|(at, (service, _))| (format!("s{at}"), row(at, service, new, down).into_string()));
-        Self { elements: heads.chain(rows).collect() }
+        Self { elements: heads.chain(rows).chain(digest).collect() }
     }
 
     /// Adds an element that is new.

@@ -36,11 +36,16 @@ fn verdict(session: &Session, view: &View, board: &Board) -> Markup {
     let is_new = first_steps::is_new(view);
     // A new cluster has no fence device yet. That is one of its first steps, and no alarm.
     let is_expected = |issue: &&Issue| is_new && issue.what.category() == ProblemKind::NoFenceDevice;
-    let problems: Vec<&Issue> = view.verdict.problems().filter(|issue| !is_expected(issue)).collect();
+    let mut problems: Vec<&Issue> = view.verdict.problems().filter(|issue| !is_expected(issue)).collect();
     let notes: Vec<&Issue> = view.verdict.notes().take(SHOWN).collect();
-    let mut entries: Vec<&[&Issue]> = problems.chunk_by(|one, two| is_about_same(one, two)).collect();
+    // Of several problems that are alike, the first one is spelled out. It should be one that users notice.
+    let devices = view.fence_devices();
+    problems.sort_by_key(|issue| devices.contains(service_id(issue.subject())));
+    let groups = Issue::grouped(problems);
+    let is_one_entry = |one: &Vec<&Issue>, two: &Vec<&Issue>| one.len() == 1 && two.len() == 1 && is_about_same(one[0], two[0]);
+    let mut entries: Vec<Vec<&Issue>> = groups.chunk_by(is_one_entry).map(<[_]>::concat).collect();
     entries.sort_by_key(|about| Reverse(danger(about)));
-    let list = |entries: &[&[&Issue]]| html! { ul.problems { @for about in entries { li class=(danger(about).class()) { (entry(session, about)) } } } };
+    let list = |entries: &[Vec<&Issue>]| html! { ul.problems { @for about in entries { li class=(danger(about).class()) { (entry(session, about)) } } } };
     let (first, others) = entries.split_at(entries.len().min(SHOWN));
     html! {
         @if let Some(reason) = &view.local_copy { p.verdict.notable { "This may be old: " (reason) } }
@@ -63,7 +68,7 @@ fn is_about_same(one: &Issue, two: &Issue) -> bool {
         && (one.what.category() == two.what.category() || !one.subject().is_empty())
 }
 
-/// Problems with the same subject and the same remedy.
+/// Problems with the same subject and the same remedy, or the same problem of several resources.
 fn entry(session: &Session, problems: &[&Issue]) -> Markup {
     let (kind, subject, remedy) = (problems[0].what.category(), problems[0].subject(), problems[0].remedy.as_ref());
     let is_of_service = matches!(
@@ -74,7 +79,9 @@ fn entry(session: &Session, problems: &[&Issue]) -> Markup {
     html! {
         div.what {
             (description(problems[0]))
-            @if problems.len() > 1 {
+            @if problems.iter().any(|other| service_id(other.subject()) != service_id(subject)) {
+                (others_like_it(&problems[1..]))
+            } @else if problems.len() > 1 {
                 details {
                     summary { (problems.len() - 1) " more of this kind" }
                     @for problem in &problems[1..] { (description(problem)) }
@@ -89,6 +96,23 @@ fn entry(session: &Session, problems: &[&Issue]) -> Markup {
             // The page of the service explains it without a command.
             None if matches!(remedy, Some(Remedy::Explain { .. })) => {}
             None => @if let Some(remedy) = remedy { code { (remedy) } },
+        }
+    }
+}
+
+/// The other resources that have the same problem.
+fn others_like_it(problems: &[&Issue]) -> Markup {
+    let links = html! {
+        @for (index, problem) in problems.iter().enumerate() {
+            @if index > 0 { ", " }
+            a href=(service_path(problem.subject())) { (problem.subject()) }
+        }
+    };
+    html! {
+        @if problems.len() > SHOWN {
+            details { summary { "The same applies to " (problems.len()) " more resources" } (links) }
+        } @else {
+            div { "The same applies to " (links) "." }
         }
     }
 }

@@ -11,12 +11,10 @@ use pengine_controller::forecast::{kill_warnings, miss_heading, repair_warnings}
 
 use super::downtime::Downtime;
 use super::rows::{Kind, Row, rows, with_switches};
-use super::{Plan, picture, summary, warnings};
+use super::{Plan, large, picture, summary, warnings};
+use crate::forms::form_path;
 use crate::icons::icon;
 use crate::links::{node_path, service_path};
-
-/// How many steps are shown at once.
-const SHOWN: usize = 60;
 
 /// So many warnings of one kind are shown.
 pub(super) const FEW: usize = 10;
@@ -85,11 +83,19 @@ fn steps(plan: &Plan, details: &Markup) -> Markup {
         || rows.iter().any(|row| matches!(row.kind, Kind::Fence | Kind::ShutDown));
     html! {
         section.panel.outcome {
+            h2.unseen { "The plan" }
             p #summary { (summary::sentence(&rows)) }
             @if let Some(downtime) = summary::downtime(&rows, has_losses) { p #downtime { (icon("clock")) (downtime) } }
             @if let Some(caveat) = promotion_caveat(plan, &rows) { p.verdict.notable #promotions { (caveat) } }
+            @if let Some(rebalancing) = &plan.rebalancing {
+                p.verdict.notable #rebalancing { (rebalancing) " " a href=(form_path("defaults", None)) { "Resource defaults" } }
+            }
             (picture)
-            (table(plan, &rows))
+            @if large::is_large(&rows) {
+                (large::by_reason(&rows, |some, has_reasons| table(plan, some, has_reasons)))
+            } @else {
+                (table(plan, &Vec::from_iter(&rows), rows.iter().any(|row| row.reason.is_some())))
+            }
             @if rows.iter().any(|row| matches!(row.downtime, Downtime::Estimated(_) | Downtime::Unknown)) {
                 p.footnote { "Downtime is estimated from how long the same actions took before. It is unknown if the cluster has no record of that." }
             }
@@ -110,9 +116,8 @@ fn standstill(plan: &Plan) -> Markup {
 }
 
 /// A column that would say nothing is left out.
-fn table(plan: &Plan, rows: &[Row]) -> Markup {
+fn table(plan: &Plan, rows: &[&Row], has_reasons: bool) -> Markup {
     let has_downtime = rows.iter().any(|row| row.downtime != Downtime::None);
-    let has_reasons = rows.iter().any(|row| row.reason.is_some());
     html! {
         div.scroll {
             table.plan.full {
@@ -124,7 +129,7 @@ fn table(plan: &Plan, rows: &[Row]) -> Markup {
                     }
                 }
                 tbody {
-                    @for row in rows.iter().take(SHOWN) {
+                    @for row in rows {
                         tr.bad[row.kind == Kind::Fence] {
                             td { (step(plan, row)) }
                             @if has_downtime { td.downtime.soft[row.downtime.is_harmless()] { @if row.resource.is_some() { (row.downtime) } } }
@@ -134,7 +139,6 @@ fn table(plan: &Plan, rows: &[Row]) -> Markup {
                 }
             }
         }
-        @if rows.len() > SHOWN { p.soft { (rows.len() - SHOWN) " more are listed under “All steps”." } }
     }
 }
 

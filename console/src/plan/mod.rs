@@ -2,6 +2,7 @@
 
 mod downtime;
 mod element;
+mod large;
 mod picture;
 mod reason;
 mod rows;
@@ -16,15 +17,16 @@ use pengine::careful::Policy;
 use pengine::cib::{EditableCib, ElementId, ElementRef};
 use pengine::interruption::{Interruption, interruptions};
 use pengine::report::document::{ClusterStatus, NodeAction, NodeVerb, PlannedAction, SimulationReport};
-use pengine::simulate::{Injections, SessionOptions, simulate_report};
+use pengine::simulate::{EffectiveTime, Injections, SessionOptions, simulate_report};
 use pengine::transition::Transition;
-use pengine::{Cib, Settings, Snapshot};
+use pengine::{Cib, Rebalancing, Settings, Snapshot};
 use pengine_control::{Forecast, StepKind};
 use pengine_host::time_zone::with_assumed_zone;
 
 use crate::clock::now;
 use crate::links::service_id;
 use crate::problem::Problem;
+use rows::Kind;
 use services::Losses;
 
 pub(crate) use element::element;
@@ -52,6 +54,8 @@ pub(crate) struct Plan {
     /// The nodes that the plan fences.
     fenced: BTreeSet<String>,
     losses: Losses,
+    /// The services that would stay if they had a stickiness.
+    rebalancing: Option<Rebalancing>,
     /// Fencing is on, and the configuration has no fence device.
     misses_fence_device: bool,
     /// Services that the cluster doesn't have yet, so they have no page.
@@ -103,6 +107,7 @@ impl Plan {
             process: true,
             execute: true,
             transition: true,
+            keep_input: true,
             injections,
             datetime: (time == PlannedFor::Now).then(|| cib.zone_or_utc().text_with_offset(now())),
             real_now: now(),
@@ -115,7 +120,10 @@ impl Plan {
             _ => None,
         });
         let fenced: BTreeSet<String> = fenced.collect();
+        let settings = Settings { now: EffectiveTime::of(&cib, options.datetime.as_deref(), now()).now, ..Settings::default() };
+        let moves = report.actions.iter().flatten().any(|action| Kind::of_action(action).is_move());
         let plan = Self {
+            rebalancing: session.input.filter(|_| moves).and_then(|input| Rebalancing::of(&input, &settings)),
             losses: Losses::of(&report, &gone, &fenced),
             fenced,
             report,

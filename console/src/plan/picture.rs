@@ -11,8 +11,9 @@ use super::rows::{Kind, Row};
 use crate::icons::icon;
 use crate::links::service_id;
 
-/// So many nodes are drawn, and so many resources on each. Those that change come first.
+/// Up to so many nodes, the resources are drawn one by one. With more, they are counted.
 const MOST_NODES: usize = 8;
+/// So many resources are drawn on each node. Those that change come first.
 const MOST_RESOURCES: usize = 10;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -41,15 +42,13 @@ struct Card<'p> {
 pub(super) fn element(plan: &Plan, rows: &[Row]) -> Markup {
     let Some(status) = plan.present() else { return html! {} };
     let mut loads = loads(status);
-    let mut cards: Vec<Card<'_>> = status
+    let cards: Vec<Card<'_>> = status
         .nodes
         .iter()
         .map(|node| Card::of(plan, &node.name, loads.remove(node.name.as_str()).unwrap_or_default(), rows))
         .collect();
-    let hidden = cards.len().saturating_sub(MOST_NODES);
-    if hidden > 0 {
-        cards.sort_by_key(|card| (card.before == card.after, card.condition.is_none()));
-        cards.truncate(MOST_NODES);
+    if cards.len() > MOST_NODES {
+        return html! { p.footnote { "Resources on each node, before and after:" } ul.machines aria-label="The number of resources on each node, before and after" { @for card in &cards { (card.tile()) } } };
     }
     html! {
         ul.nodes aria-label="The nodes before and after" {
@@ -61,7 +60,6 @@ pub(super) fn element(plan: &Plan, rows: &[Row]) -> Markup {
                 }
             }
         }
-        @if hidden > 0 { p.soft { "The picture shows " (MOST_NODES) " of " (MOST_NODES + hidden) " nodes." } }
     }
 }
 
@@ -114,6 +112,22 @@ impl<'p> Card<'p> {
         }
         let condition = if is_fenced { Some(("bad", "fenced")) } else { node.and_then(condition) };
         Self { name, before, after, condition }
+    }
+
+    /// The card with numbers instead of names.
+    fn tile(&self) -> Markup {
+        let missing_in = |load: &Load<'_>, other: &Load<'_>| load.keys().filter(|name| !other.contains_key(*name)).count();
+        let changes = [(missing_in(&self.before, &self.after), "out"), (missing_in(&self.after, &self.before), "in")];
+        let changes =
+            Vec::from_iter(changes.iter().filter(|(number, _)| *number > 0).map(|(number, way)| format!("{number} {way}")));
+        let class = if self.before == self.after { "idle" } else { "calm" };
+        html! {
+            li class=(self.condition.map_or(class, |(class, _)| class)) data-node=(self.name) {
+                strong { (self.name) }
+                @if let Some((class, word)) = self.condition { small.badge.(class) { (word) } }
+                small { (self.before.len()) " → " (self.after.len()) @if !changes.is_empty() { " (" (changes.join(", ")) ")" } }
+            }
+        }
     }
 }
 

@@ -23,6 +23,9 @@ pub(super) fn reason(plan: &Plan, action: &ResourceAction) -> Option<String> {
         Some(node) if node.standby => return Some(format!("{} is in standby", node.name)),
         _ => {}
     }
+    if plan.rebalancing.as_ref().is_some_and(|rebalancing| rebalancing.resources.contains(resource)) {
+        return Some("load balancing without stickiness".to_owned());
+    }
     let is_requested = plan.requested.contains(resource);
     let Some(reason) = &action.reason else { return is_requested.then(|| REQUESTED.to_owned()) };
     let text = match reason.kind {

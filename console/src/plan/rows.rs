@@ -51,6 +51,10 @@ impl Kind {
         }
     }
 
+    pub(super) fn is_move(self) -> bool {
+        matches!(self, Self::Move | Self::Migrate)
+    }
+
     pub(super) fn of_action(action: &PlannedAction) -> Self {
         match action {
             PlannedAction::Node(NodeAction { action: NodeVerb::Fence, .. }) => Self::Fence,

@@ -9,6 +9,9 @@ use super::rows::{Kind, Row};
 use crate::links::service_id;
 use crate::words::{joined, listed, with_verb};
 
+/// Of more resources than these, the number says more than the first names.
+const MOST_LISTED: usize = 10;
+
 /// Such as "db switches its primary to bob, and web moves to carol."
 pub(super) fn sentence(rows: &[Row]) -> String {
     let mut kinds: BTreeMap<Kind, Vec<&Row>> = BTreeMap::new();
@@ -26,7 +29,9 @@ pub(super) fn sentence(rows: &[Row]) -> String {
 
 fn clause(kind: Kind, rows: &[&Row]) -> String {
     let [_, singular, plural] = kind.words();
-    let text = with_verb(&subjects(rows.iter().copied()), singular, plural);
+    let names = subjects(rows.iter().copied());
+    let is_counted = names.len() > MOST_LISTED && rows.iter().all(|row| row.resource.is_some());
+    let text = if is_counted { format!("{} resources {plural}", names.len()) } else { with_verb(&names, singular, plural) };
     let places: BTreeSet<&str> = rows.iter().map(|row| row.destination()).collect();
     match (rows.first(), places.first()) {
         (Some(row), Some(place)) if places.len() == 1 && row.resource.is_some() => {

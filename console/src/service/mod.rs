@@ -14,10 +14,10 @@ use maud::{Markup, html};
 use pengine::cib::ElementRef;
 use pengine::cib::edit::moves;
 use pengine::crm_language::element;
-use pengine::explain::diagnose;
+use pengine::explain::{Wait, diagnose};
 use pengine::{Cib, Settings};
-use pengine_control::Evidence;
-use pengine_controller::verdict::evidence_for;
+use pengine_control::{Evidence, ProblemKind};
+use pengine_controller::verdict::{Issue, evidence_for};
 use serde::Deserialize;
 
 use crate::access::Visitor;
@@ -27,7 +27,7 @@ use crate::cluster::{View, in_background};
 use crate::document::editable;
 use crate::forms;
 use crate::layout::page;
-use crate::links::service_path;
+use crate::links::{node_path, service_path};
 use crate::overview::Board;
 use crate::problem::Problem;
 use crate::session::Session;
@@ -86,6 +86,16 @@ fn content(
     let settings = Settings { now: now(), ..Settings::default() };
     let mut diagnosis = diagnose(&cib, &settings, id, None).map_err(|unknown| Problem::Missing(unknown.to_string()))?;
     let evidence = evidence_for(&mut diagnosis, evidence);
+    let is_awaited =
+        |node: &str| diagnosis.waits.iter().any(|wait| matches!(wait, Wait::Fencing { node: own, .. } if own == node));
+    let failed_fencing: Vec<&Issue> = view
+        .verdict
+        .problems()
+        .filter(|issue| issue.what.category() == ProblemKind::FailedFencing && is_awaited(issue.subject()))
+        .collect();
+    if !failed_fencing.is_empty() {
+        diagnosis.assume_fencing_error_shown();
+    }
     let editable = editable(document)?;
     let definition = element(&editable, id);
     let why = Why::of(&diagnosis);
@@ -101,6 +111,9 @@ fn content(
         }
         p.lead { (why.headline) }
         @if definition.is_none() { p.verdict.notable { (id) " is no longer in the configuration." } }
+        @for issue in failed_fencing {
+            p.verdict.bad role="alert" { (issue.what) ". " a href=(node_path(issue.subject())) { "Show the node" } small { (issue.cause()) } }
+        }
         @for found in evidence {
             section.panel.evidence {
                 h2 { "Evidence" }

@@ -9,6 +9,7 @@ mod forged;
 mod forms;
 mod history;
 mod hostile_names;
+mod large;
 mod log_in;
 mod node;
 mod pages;

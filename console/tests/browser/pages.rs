@@ -22,6 +22,7 @@ fn no_page_makes_the_browser_complain() {
             "/history",
             "/edit",
             "/audit",
+            "/manual/docs/SUMMARY.md",
         ] {
             page.open(&cluster.url(path)).await;
             page.has("//main//*[self::h1 or self::table]").await;

@@ -11,6 +11,7 @@ use pengine_testing::browser::{Page, with_browser};
 
 use super::cluster::{Cluster, in_browser};
 use super::failure::with_failing_service;
+use super::large;
 use super::practice::Practice;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/console");
@@ -32,8 +33,6 @@ fn pictures() {
     in_browser(&with_failing_service(), async |page, cluster: &Cluster| {
         cluster.enter(page).await;
         page.has(&in_state("backup", "failed")).await;
-        page.has("//*[@id='readiness']/*[contains(@class, 'badge')]").await;
-        take(page, "overview").await;
 
         page.open(&cluster.url("/service/backup")).await;
         page.has("//h1[.='backup']").await;
@@ -60,6 +59,9 @@ fn pictures_of_a_cluster_with_a_past() {
         || Practice::new(None),
         async |page, practice| {
             practice.enter(page).await;
+            page.has("//*[@id='readiness']/*[contains(@class, 'badge')]").await;
+            take(page, "overview").await;
+
             page.press("History").await;
             page.has("//div[@class='timeline']").await;
             take(page, "history").await;
@@ -74,6 +76,26 @@ fn pictures_of_a_cluster_with_a_past() {
             page.press("Standby").await;
             page.has("//table[contains(@class, 'plan')]").await;
             take(page, "plan").await;
+        },
+    );
+}
+
+#[test]
+#[ignore = "makes the pictures of the manual"]
+fn pictures_of_a_large_cluster() {
+    const MACHINES: usize = 298;
+    with_browser(
+        || Practice::new(Some(&large::configuration(16, MACHINES))),
+        async |page, practice| {
+            practice.enter(page).await;
+            large::wait_for_start(page, MACHINES).await;
+            page.has("//*[@id='readiness']/*[contains(@class, 'badge')]").await;
+            take(page, "large-cluster").await;
+
+            page.press("node02").await;
+            page.press("Standby").await;
+            page.has("//*[@id='rebalancing']").await;
+            take(page, "large-plan").await;
         },
     );
 }

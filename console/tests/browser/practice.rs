@@ -206,11 +206,35 @@ fn what_ran_on_an_unfenced_node_is_unknown_on_all_pages() {
             page.has(&running("web", "c")).await;
             press_for(page, "Cut the power: c").await;
             page.shows("c has to be fenced, and").await;
+            practice.open(page, "/service/web").await;
+            page.has("//*[@role='alert'][starts-with(., 'c has to be fenced')]").await;
+            assert!(!page.text().await.contains("pengine status"));
             practice.open(page, "/node/c").await;
             page.has("//*[@role='alert'][contains(., 'fenc')]").await;
             page.press("History").await;
             page.has("//dt[.='web']/following-sibling::dd[starts-with(., 'unknown on c')][contains(., 'until now')]").await;
             page.has("//summary[contains(., 'c was lost')][contains(., 'Fencing c has failed')]").await;
+        },
+    );
+}
+
+#[test]
+fn an_outage_names_the_primary_first_and_each_cause_once() {
+    let text = "node a\nnode b\nnode c\nprimitive power stonith:fence_ipmilan params practice-fails=reboot pcmk_host_list=\"a b c\"\n\
+                primitive db ocf:pacemaker:Stateful\nclone all db meta promotable=true\nprimitive web ocf:heartbeat:nginx\n\
+                location l1 power 100: c\nlocation l2 web 100: c\nlocation l3 all role=Promoted 1000: c\n";
+    with_browser(
+        || Practice::new(Some(text)),
+        async |page, practice| {
+            practice.enter(page).await;
+            page.has("//td[@data-node='c' and @class='promoted' and not(@data-pending)]").await;
+            press_for(page, "Cut the power: c").await;
+            page.has("//*[@class='headline'][.='db may have no primary, and web may be down until c is fenced.']").await;
+            page.has(
+                "//ul[@class='problems'][count(li[contains(., 'the state of web') or contains(., 'The same applies to')]) = 1]",
+            )
+            .await;
+            assert!(!page.text().await.contains("the state of power"));
         },
     );
 }

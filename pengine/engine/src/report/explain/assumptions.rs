@@ -72,13 +72,14 @@ pub(super) fn unconnected_passage(nodes: &BTreeSet<String>) -> Option<Passage> {
 }
 
 /// Says which of the awaited fencings have failed so far. The plan takes each of them for a success.
-pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String>) -> Vec<Passage> {
+pub(super) fn failed_fencing_passages(waits: &[Wait], unfenced: &BTreeSet<String>, is_error_shown: bool) -> Vec<Passage> {
+    let hint = if is_error_shown { "" } else { "'pengine status' shows the error and how to fix it. " };
     let passage = |wait: &Wait| match wait {
         Wait::Fencing { node, .. } if unfenced.contains(node) => Some(Passage::new(
             PassageKind::Sentence,
             format!(
                 "The fencing of {node} has failed so far, and nothing that waits for it happens until it succeeds. \
-                 'pengine status' shows the error and how to fix it. The outcomes below assume that the fencing succeeds. \
+                 {hint}The outcomes below assume that the fencing succeeds. \
                  The cluster then plans again, so an action that is blocked now may run later."
             ),
         )),

@@ -133,7 +133,7 @@ impl Diagnosis {
         passages.extend(chain_passages(&self.chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, Some(&self.explanation.resource))));
         passages.extend(self.preferred_remotes());
-        passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
+        passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced, self.troubles.is_fencing_error_shown));
         let is_explained = !self.chains.iter().all(Chain::is_remark);
         let is_said = |answer: &&Answer| {
             self.chains.iter().any(|chain| matches!(&chain.fact, Fact::Decision { cause } if *cause == answer.cause))
@@ -206,6 +206,12 @@ impl Diagnosis {
         })
     }
 
+    /// Leaves out the hints at `pengine status`, for a page that shows the errors of failed fencing itself.
+    #[doc(hidden)]
+    pub fn assume_fencing_error_shown(&mut self) {
+        self.troubles.is_fencing_error_shown = true;
+    }
+
     /// The remedies that were tried, and advice.
     fn what_helps(&self) -> Vec<Item> {
         let is_remedied = |resource: &String| {
@@ -219,7 +225,9 @@ impl Diagnosis {
         let unblocking = self.chains.iter().filter(|_| !has_remedies).filter_map(|chain| unblocking(chain, self.tool));
         let repairs = waits.iter().filter_map(|wait| match wait {
             Wait::Fencing { node, obstacles: None } if self.troubles.unfenced.contains(node) => {
-                Some(format!("repair the fencing of {node}; 'pengine status' shows the error, and what else you can do"))
+                let is_shown = self.troubles.is_fencing_error_shown;
+                let hint = if is_shown { "" } else { "; 'pengine status' shows the error, and what else you can do" };
+                Some(format!("repair the fencing of {node}{hint}"))
             }
             _ => None,
         });

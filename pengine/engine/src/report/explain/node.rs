@@ -44,7 +44,7 @@ impl NodeDiagnosis {
         chains.retain(|chain| !chain.is_plain_state());
         passages.extend(chain_passages(&chains));
         passages.extend(self.waits.iter().filter_map(|wait| wait_passage(wait, None)));
-        passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced));
+        passages.extend(failed_fencing_passages(&self.waits, &self.troubles.unfenced, self.troubles.is_fencing_error_shown));
         passages.extend(unawaited_fencing_passage(&self.waits, &self.troubles.unfenced));
         passages.extend(quorum_passage(&self.troubles.last_voters));
         passages.extend(unconnected_passage(&self.troubles.unconnected));

@@ -16,6 +16,9 @@ pub(crate) struct Troubles {
     /// The nodes whose last fencing has failed.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub unfenced: BTreeSet<String>,
+    /// Whether the reader already sees why these fencings fail.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub is_fencing_error_shown: bool,
     /// The nodes whose crashed daemons the cluster waits for.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub awaited: BTreeSet<String>,
@@ -48,6 +51,7 @@ impl ExplainContext<'_, '_> {
         let clone = leaves.iter().find(|&&leaf| cluster[leaf].role == Role::Unpromoted).map(|&leaf| cluster.top_of(leaf));
         let has_primary = |clone| cluster.leaves(clone).into_iter().any(|leaf| cluster[leaf].role == Role::Promoted);
         Troubles {
+            is_fencing_error_shown: false,
             connecting: connections.clone().filter(is_starting).map(|leaf| self.resource_name(leaf)).collect(),
             connections: connections.map(|leaf| self.resource_name(leaf)).collect(),
             lacks_primary: clone.is_some_and(|clone| self.lacks_promotion(clone) && !has_primary(clone)),
