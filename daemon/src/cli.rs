@@ -2,13 +2,14 @@
 
 pub use crate::former_paths::cli::*;
 
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
 use clap::{ArgAction, Parser};
 use rustix::process::geteuid;
 use rustix::system::uname;
 
-use crate::observability::{LogFormat, LogTarget};
+use crate::observability::{LogFormat, LogTarget, Metrics};
 use crate::server::ServerSettings;
 
 const LINK_TOOLS: &str = "\
@@ -74,9 +75,11 @@ pub struct Cli {
     #[arg(long, value_name = "N", default_value_t = 200)]
     archive: u16,
 
-    /// Show metrics for Prometheus at http://127.0.0.1:PORT/metrics
-    #[arg(long, value_name = "PORT", value_parser = clap::value_parser!(u16).range(1..))]
-    metrics: Option<u16>,
+    /// Serve metrics for Prometheus at /metrics, without authentication. The default address is 127.0.0.1; 0.0.0.0:PORT and
+    /// [::]:PORT listen on all addresses
+    #[arg(long, value_name = "[ADDRESS:]PORT", value_parser = metrics_address)]
+    #[allow(rustdoc::broken_intra_doc_links)]
+    pub(crate) metrics: Option<SocketAddr>,
 
     /// The watchdog, such as /dev/watchdog0. It resets the machine if the daemon hangs, or if it runs services and has lost the
     /// cluster. Other nodes can rely on that (fencing-watchdog-timeout)
@@ -106,6 +109,12 @@ pub struct Cli {
     /// Print the manual page, and start nothing
     #[arg(long, exclusive = true)]
     pub(crate) manual: bool,
+}
+
+fn metrics_address(text: &str) -> Result<SocketAddr, &'static str> {
+    let address = text.parse::<u16>().map(|port| (Metrics::DEFAULT_ADDRESS, port).into()).or_else(|_| text.parse::<SocketAddr>());
+    let expected = "expected a port from 1 to 65535, alone or after an IP address, as in 9664, 192.0.2.1:9664 or [::]:9664";
+    address.ok().filter(|address| address.port() != 0).ok_or(expected)
 }
 
 /// The options of the daemon, with their defaults.
@@ -235,7 +244,7 @@ impl Cli {
             most_agents: self.max_agents.map(usize::from),
             generations: self.generations.into(),
             inputs: self.archive.into(),
-            metrics: self.metrics,
+            metrics: self.metrics.map(|address| address.port()),
             watchdog: self.watchdog,
             log: LogTarget { format, file: self.log_file, verbosity: self.verbose },
         })
@@ -293,6 +302,16 @@ mod tests {
         assert_eq!(options(&["--standalone"], &nobody).unwrap_err(), UsageError::NoName);
         assert_eq!(options(&["--standalone", "--node", "a"], &nobody).unwrap_err(), UsageError::NoStateDir);
         assert!(options(&["--standalone", "--node", "a", "--state-dir", "d"], &nobody).is_ok());
+    }
+
+    #[test]
+    fn metrics_stay_on_this_machine_unless_an_address_is_given() {
+        for (text, address) in [("9664", "127.0.0.1:9664"), ("192.0.2.1:80", "192.0.2.1:80"), ("[::]:80", "[::]:80")] {
+            assert_eq!(metrics_address(text).unwrap().to_string(), address);
+        }
+        for text in ["0", "192.0.2.1", "192.0.2.1:0", ":80", "alice:80"] {
+            assert!(metrics_address(text).is_err(), "{text}");
+        }
     }
 
     #[test]

@@ -11,11 +11,12 @@ use tokio::time::{Instant, sleep_until};
 
 use crate::alerts::Alert;
 use crate::core::{
-    ActionLogger, AgentCall, Attributes, CallId, ChannelEvent, Now, ProcessExit, RequestId, Step, Tickets, TransitionInput,
+    ActionLogger, AgentCall, Attributes, CallId, ChannelEvent, Core, Now, ProcessExit, RequestId, Step, Tickets, TransitionInput,
+    metric,
 };
 use crate::inbox::{InboxReceiver, Input};
-use crate::node::{Memo, Node, NodeEffect, NodeEvent, Reliability};
-use crate::observability::{Notifier, Reloader, Signal, Signals, Watchdog, event_log};
+use crate::node::{Glance, Memo, Node, NodeEffect, NodeEvent, Reliability};
+use crate::observability::{Durations, Notifier, Reloader, Signal, Signals, Watchdog, event_log};
 use crate::term::LastTerm;
 use crate::worker::InstanceChange;
 
@@ -77,6 +78,11 @@ pub trait EffectHandler {
     }
     /// Takes the receiver of what happens on the channels to remote nodes, if it has any.
     fn take_channel_events(&mut self) -> Option<mpsc::UnboundedReceiver<(String, ChannelEvent)>> {
+        None
+    }
+    /// Takes the receiver of the functions that want to read the core, if there are any.
+    #[doc(hidden)]
+    fn take_glances(&mut self) -> Option<mpsc::Receiver<Glance>> {
         None
     }
     /// Saves a configuration.
@@ -141,6 +147,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
             parts: self,
             open_requests: HashMap::new(),
             last_request: 0,
+            durations: Durations::default(),
             is_stopping: false,
             ended: None,
         };
@@ -150,6 +157,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
         running.set_time_zone(&zone.borrow_and_update());
         let mut exits = running.parts.effect_handler.take_exits();
         let mut channels = running.parts.effect_handler.take_channel_events();
+        let mut glances = running.parts.effect_handler.take_glances();
         let mut waiting = Vec::with_capacity(BATCH);
         loop {
             let due = running.next_due();
@@ -161,6 +169,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
                 1.. = running.parts.receiver.inputs.recv_many(&mut waiting, BATCH) => waiting.drain(..).for_each(|input| running.handle_input(input)),
                 Some((remote, event)) = async { channels.as_mut()?.recv().await } => running.handle_channel_event(&remote, event),
                 Some(exit) = async { exits.as_mut()?.recv().await } => running.parts.node.note_exit(running.parts.clock.now(), exit),
+                Some(glance) = async { glances.as_mut()?.recv().await } => running.handle_glance(glance),
                 () = until(due) => {}
             }
             running.handle_timers();
@@ -185,6 +194,7 @@ struct RunningLoop<N, H> {
     /// Requests without an answer.
     open_requests: HashMap<RequestId, oneshot::Sender<Reply>>,
     last_request: u64,
+    durations: Durations,
     is_stopping: bool,
     /// When the service manager must hear again that the loop is running.
     next_keep_alive: Option<Instant>,
@@ -270,7 +280,23 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
         id
     }
 
+    fn handle_glance(&self, glance: Glance) {
+        if let Some(core) = self.parts.node.coordinating_core() {
+            glance(core);
+        }
+    }
+
+    /// The metrics that only this node serves. The coordinator's grow with the cluster, and would burden corosync.
+    fn own_metrics(&mut self) -> String {
+        let of_cluster = self.parts.node.coordinating_core().map(Core::labelled_metrics);
+        let role = metric("gauge", "coordinator", "Whether this node is the coordinator (DC).", of_cluster.is_some().into());
+        role + &self.durations.metrics(self.parts.clock.now().monotonic_ms) + &of_cluster.unwrap_or_default()
+    }
+
     fn handle(&mut self, event: NodeEvent) {
+        if let NodeEvent::CallEnded(call, result) = &event {
+            self.durations.note_result(self.parts.clock.now().monotonic_ms, *call, result);
+        }
         // After the end nothing is handled any more.
         if self.ended.is_none() {
             let Step { effects, inputs } = self.parts.node.step(self.parts.clock.now(), event);
@@ -299,15 +325,21 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
             NodeEffect::KeepInstance(change) => self.parts.effect_handler.keep_instance(&change),
             NodeEffect::KeepTickets(tickets) => self.parts.effect_handler.keep_tickets(&tickets),
             NodeEffect::KeepAttributes(attributes) => self.parts.effect_handler.keep_attributes(&attributes),
-            NodeEffect::Call(call) => self.parts.effect_handler.call(call),
+            NodeEffect::Call(call) => {
+                self.durations.note_call(&call);
+                self.parts.effect_handler.call(call);
+            }
             NodeEffect::Cancel(call) => self.parts.effect_handler.cancel(call),
             NodeEffect::Save { version, xml } => self.parts.effect_handler.save(version, xml),
             NodeEffect::Archive { transition, xml } => self.parts.effect_handler.archive(transition, xml),
             NodeEffect::KeepTerm(last) => self.parts.effect_handler.keep_term(last),
             NodeEffect::KeepAside { version, xml } => self.parts.effect_handler.keep_aside(version, xml),
             NodeEffect::Send(part) => self.parts.effect_handler.send(part),
-            NodeEffect::Reply(request, reply) => {
+            NodeEffect::Reply(request, mut reply) => {
                 if let Some(answer) = self.open_requests.remove(&request) {
+                    if let Reply::Metrics { text } = &mut reply {
+                        *text += &self.own_metrics();
+                    }
                     // The one who asked may have disconnected.
                     let _ = answer.send(reply);
                 }

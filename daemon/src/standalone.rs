@@ -230,6 +230,10 @@ impl Node for StandaloneNode {
         Some(self.logger.get_or_insert_with(|| ActionLogger::new(self.settings.node.clone())))
     }
 
+    fn coordinating_core(&self) -> Option<&Core> {
+        Some(self.controller.core())
+    }
+
     fn take_memo(&mut self) -> Option<Memo> {
         let (core, host) = (self.controller.core(), self.controller.hosts().next()?);
         self.memo.take(core.document(), core.shared(), host.own(), true)

@@ -2,6 +2,7 @@
 
 use std::ffi::OsString;
 use std::io::{self, Write as _};
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -11,9 +12,9 @@ use clap::{CommandFactory, Parser};
 use pengine::history::LogEntry;
 use pengine::{Cib, CibError};
 use pengine_control::{Version, exit_status};
-use tokio::sync::oneshot;
 #[cfg(feature = "corosync")]
 use tokio::sync::watch;
+use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
 use tracing::{error, info, warn};
 
@@ -36,8 +37,8 @@ use crate::membership::{self, InputSource, Standalone};
 use crate::membership::{Corosync, CorosyncError};
 use crate::memory;
 use crate::mode::{COROSYNC, Mode, ModeError};
-use crate::node::{Memo, Node, Reliability};
-use crate::observability::{Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
+use crate::node::{Glance, Glances, Memo, Node, Reliability};
+use crate::observability::{IncidentReporter, Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
 use crate::other_manager;
 use crate::preflight;
 use crate::sbd::Sbd;
@@ -149,7 +150,8 @@ fn run_daemon(cli: Cli, keeper: Option<PathBuf>) -> Result<ExitCode, StartError>
         clap_mangen::Man::new(Cli::command()).section("8").render(&mut io::stdout()).map_err(StartError::io("can't write"))?;
         return Ok(ExitCode::SUCCESS);
     }
-    let (import, check) = (cli.import.clone(), cli.check.clone());
+    // The released `Options` has room only for the port of the metrics.
+    let (import, check, metrics) = (cli.import.clone(), cli.check.clone(), cli.metrics);
     let options = cli.options(&ProcessContext::of_process())?;
     if let Some(file) = check {
         return print_obstacles(&options, file);
@@ -164,7 +166,7 @@ fn run_daemon(cli: Cli, keeper: Option<PathBuf>) -> Result<ExitCode, StartError>
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(StartError::io("can't begin"))?;
-    let ended = runtime.block_on(async { start(&options, keeper).await?.run().await });
+    let ended = runtime.block_on(async { start(&options, metrics, keeper).await?.run().await });
     // After a normal end everything is closed. Otherwise nothing is waited for.
     runtime.shutdown_background();
     ended
@@ -197,6 +199,8 @@ struct Machine {
     #[cfg(feature = "remote")]
     channels: crate::remote::Channels,
     alerts: AlertRunner,
+    /// None once the event loop has it.
+    glances: Option<mpsc::Receiver<Glance>>,
     runtime: RuntimeWriter,
     disk: Disk,
     /// None if no inputs are kept, either.
@@ -263,12 +267,16 @@ impl EffectHandler for Machine {
     }
 
     #[cfg(feature = "remote")]
-    fn take_channel_events(&mut self) -> Option<tokio::sync::mpsc::UnboundedReceiver<(String, crate::core::ChannelEvent)>> {
+    fn take_channel_events(&mut self) -> Option<mpsc::UnboundedReceiver<(String, crate::core::ChannelEvent)>> {
         self.channels.take_events()
     }
 
-    fn take_exits(&mut self) -> Option<tokio::sync::mpsc::UnboundedReceiver<crate::core::ProcessExit>> {
+    fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<crate::core::ProcessExit>> {
         self.executor.take_exits()
+    }
+
+    fn take_glances(&mut self) -> Option<mpsc::Receiver<Glance>> {
+        self.glances.take()
     }
 
     fn save(&mut self, version: Version, xml: String) {
@@ -538,7 +546,7 @@ async fn rely_on_sbd(node: &mut impl Node, link: &SbdLink) -> Result<(), StartEr
 }
 
 /// Creates all parts, and starts those that send events.
-async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, StartError> {
+async fn start(options: &Options, metrics: Option<SocketAddr>, keeper: Option<PathBuf>) -> Result<Daemon, StartError> {
     let signals = Signals::listen().map_err(StartError::io("can't listen to signals"))?;
     let logging = Logging::start(&options.log).map_err(StartError::io("can't log"))?;
     let clock = Clock::start();
@@ -555,7 +563,7 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
     let settings = executor_settings(options)?;
     let (name, mut node) = (own_node.name().to_owned(), own_node.node(settings.most_at_once, &cib, &clock)?);
     let agents = settings.state.clone();
-    let alerts = AlertRunner::new(&settings).reporting_to(inbox.clone());
+    let [alerts, incident_alerts] = [(); 2].map(|()| AlertRunner::new(&settings).reporting_to(inbox.clone()));
     let (executor, memo) =
         Executor::resume(settings, inbox.clone(), keeper).map_err(StartError::io("can't make agents' folders"))?;
     executor.collect_evidence(name.clone(), own_node.exchange_evidence(&evidence), evidence);
@@ -574,8 +582,8 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
     let (attributes, kept) = RuntimeFile::open(&agents, "attributes").map_err(StartError::io("can't keep attributes"))?;
     node.restore_attributes(kept);
     memo.into_iter().for_each(|memo| node.restore_memo(memo));
-    if let Some(port) = options.metrics {
-        let metrics = Metrics::bind(port).await.map_err(StartError::io("can't listen for metrics"))?;
+    if let Some(address) = metrics {
+        let metrics = Metrics::bind_to(address).await.map_err(StartError::io("can't listen for metrics"))?;
         tokio::spawn(metrics.serve(inbox.clone()));
     }
     let network = own_node.connect(inbox.clone())?;
@@ -588,6 +596,8 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
         // The daemon has also ended if the sender was dropped.
         let _ = stop.await;
     }));
+    let (glances, glance_receiver) = Glances::new();
+    tokio::spawn(IncidentReporter::new(glances, inbox.clone(), incident_alerts).run());
     let runtime = RuntimeWriter::start(instances, tickets, attributes);
     memory::lock_if_protected();
     let machine = Machine {
@@ -595,6 +605,7 @@ async fn start(options: &Options, keeper: Option<PathBuf>) -> Result<Daemon, Sta
         channels: crate::remote::Channels::new(inbox.clone(), executor.local_agents()),
         executor,
         alerts,
+        glances: Some(glance_receiver),
         runtime,
         action_log: (options.inputs > 0).then(|| ActionLogWriter::start(archive.folder())),
         disk: Disk::start_with(store, archive, inbox.clone(), pacemaker_file.map(|file| (file, cib.to_xml()))),

@@ -50,7 +50,7 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;
 use crate::core::{
-    ActionLogger, Attributes, Banishment, CallId, ChannelEvent, CorosyncState, NodeDetails, NodeList, Now, ProcessExit,
+    ActionLogger, Attributes, Banishment, CallId, ChannelEvent, Core, CorosyncState, NodeDetails, NodeList, Now, ProcessExit,
     RequestSource, Settings, Step, Tickets, TransitionInput, metric,
 };
 use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
@@ -431,6 +431,10 @@ impl Node for ClusterNode {
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {
         Some(self.logger.get_or_insert_with(|| ActionLogger::new(self.settings.node.clone())))
+    }
+
+    fn coordinating_core(&self) -> Option<&Core> {
+        self.coordinator.as_ref().map(|coordinator| coordinator.core())
     }
 
     fn take_memo(&mut self) -> Option<Memo> {

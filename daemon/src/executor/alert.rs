@@ -1,4 +1,4 @@
-//! Calls alert agents. Nothing ever waits for them.
+//! Calls alert agents. The cluster never waits for them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
@@ -12,6 +12,7 @@ use pengine_control::{AgentRequest, Lifetime, Request};
 use pengine_host::users::User;
 use rustix::process::geteuid;
 use tokio::sync::{Mutex, Semaphore};
+use tokio::task::JoinHandle;
 use tokio::time::timeout;
 use tracing::warn;
 
@@ -108,16 +109,21 @@ impl AlertRunner {
 
     /// Calls an agent as soon as the limit allows it. Errors are logged.
     pub fn call(&mut self, alert: Alert) {
+        self.start(alert);
+    }
+
+    /// The same for a caller that has to know whether the agent succeeds. None if the call is dropped.
+    pub(crate) fn start(&mut self, alert: Alert) -> Option<JoinHandle<bool>> {
         self.sequence += 1;
         let (program, limits) = (self.program(&alert, &ZonedDateTime::now()), Duration::from_millis(alert.timeout_ms.into()));
         self.queues.retain(|_, queue| queue.open_calls() > 0);
         let queue = self.queues.entry((alert.id.clone(), alert.variables.get(RECIPIENT).cloned())).or_insert_with(Queue::new);
         if queue.open_calls() >= MAX_AT_ONCE + MAX_WAITING {
             warn!(alert = alert.id, "an alert is dropped, because {MAX_WAITING} others are waiting for the same recipient");
-            return;
+            return None;
         }
         let (places, user, failures) = (Arc::clone(&queue.places), self.user.clone(), self.failures.clone());
-        tokio::spawn(async move {
+        Some(tokio::spawn(async move {
             // Nobody closes the semaphore, so it always returns a place in the end.
             let place = places.acquire_owned().await;
             let secrets = SecretValues::of(&alert.variables, &SecretNames::default());
@@ -127,11 +133,22 @@ impl AlertRunner {
                 warn!(alert = alert.id, "{}{user}: {failure}", alert.path);
             }
             drop(place);
+            let has_succeeded = failure.is_none();
             if let Some(failures) = failures {
                 // The program's output is only in the log, because it may have secrets.
                 failures.note(&alert.id, failure.map(|_| format!("the log of pengined says why {} failed", alert.path))).await;
             }
-        });
+            has_succeeded
+        }))
+    }
+
+    /// Takes back the failures that the status shows, because these agents won't be called here again.
+    pub(crate) async fn forget_failures(&self) {
+        let Some(failures) = &self.failures else { return };
+        let failed = failures.failed.lock().await.clone();
+        for alert in failed {
+            failures.note(&alert, None).await;
+        }
     }
 
     fn program(&self, alert: &Alert, at: &ZonedDateTime) -> Program {

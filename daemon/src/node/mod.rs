@@ -2,6 +2,7 @@
 
 pub use crate::former_paths::node::*;
 
+mod glance;
 mod memo;
 mod shutdown_timeout;
 
@@ -10,12 +11,15 @@ use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
 
 use crate::alerts::Alert;
 use crate::core::{
-    ActionLogger, Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, ChannelEvent, Membership,
+    ActionLogger, Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, ChannelEvent, Core, Membership,
     NodeList, Now, ProcessExit, RequestId, RequestSource, Step, Tickets,
 };
 use crate::term::{LastTerm, NodeId, View};
 use crate::worker::{InstanceChange, StartedInstance};
 
+#[doc(hidden)]
+pub use glance::Glance;
+pub(crate) use glance::Glances;
 #[doc(hidden)]
 pub use memo::Memo;
 pub(crate) use memo::{KnownTickets, MemoWriter};
@@ -176,6 +180,12 @@ pub trait Node: Send {
         None
     }
 
+    /// The core, if this node is the coordinator.
+    #[doc(hidden)]
+    fn coordinating_core(&self) -> Option<&Core> {
+        None
+    }
+
     /// Handles an event. Returns the effects in the order in which they must be carried out.
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect>;
 
@@ -243,6 +253,10 @@ impl Node for Box<dyn Node> {
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {
         self.as_mut().action_logger()
+    }
+
+    fn coordinating_core(&self) -> Option<&Core> {
+        self.as_ref().coordinating_core()
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {

@@ -1,4 +1,4 @@
-//! Counters and gauges for Prometheus, over HTTP on a port of the loopback interface.
+//! Counters and gauges for Prometheus, over HTTP.
 
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -36,14 +36,21 @@ pub struct Metrics {
 }
 
 impl Metrics {
+    /// Anybody who can connect may read the metrics, so other machines have to be let in on purpose.
+    pub(crate) const DEFAULT_ADDRESS: Ipv4Addr = Ipv4Addr::LOCALHOST;
+
     /// Starts to listen, only for this machine. Needs a runtime.
     ///
     /// # Errors
     ///
     /// What the system said.
     pub async fn bind(port: u16) -> io::Result<Self> {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).await?;
-        Ok(Self { listener })
+        Self::bind_to((Self::DEFAULT_ADDRESS, port).into()).await
+    }
+
+    /// The same at any address.
+    pub(crate) async fn bind_to(address: SocketAddr) -> io::Result<Self> {
+        Ok(Self { listener: TcpListener::bind(address).await? })
     }
 
     /// Where it listens.

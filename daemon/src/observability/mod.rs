@@ -1,6 +1,8 @@
-//! What administrators and the service manager see of the daemon: logs, state, signals and metrics.
+//! What administrators and the service manager see of the daemon: logs, state, signals, metrics and incidents.
 
+mod durations;
 pub mod event_log;
+mod incidents;
 mod journal;
 mod log_queue;
 mod logging;
@@ -11,6 +13,8 @@ mod reload;
 mod signals;
 mod watchdog;
 
+pub(crate) use durations::Durations;
+pub(crate) use incidents::IncidentReporter;
 pub use logging::{LogFormat, LogTarget, Logging};
 pub use metrics::Metrics;
 pub use notify::Notifier;

@@ -4,7 +4,7 @@ use pengine::cib::TimeZone;
 use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
-use crate::core::{ActionLogger, Attributes, Banishment, ChannelEvent, CorosyncState, Now, ProcessExit, Step, Tickets};
+use crate::core::{ActionLogger, Attributes, Banishment, ChannelEvent, Core, CorosyncState, Now, ProcessExit, Step, Tickets};
 use crate::node::{Memo, Node, NodeEffect, NodeEvent, Reliability};
 use crate::worker::StartedInstance;
 
@@ -70,6 +70,10 @@ impl Node for CorosyncNode {
 
     fn restore_memo(&mut self, memo: Memo) {
         self.node.restore_memo(memo);
+    }
+
+    fn coordinating_core(&self) -> Option<&Core> {
+        self.node.coordinating_core()
     }
 
     fn take_memo(&mut self) -> Option<Memo> {

@@ -66,40 +66,20 @@ impl<'c> AlertAgent<'c> {
         alerts.map(|element| Self { element, cib, now, selection: Selection::of(element) }).collect()
     }
 
-    /// The calls for an event: one for each recipient, or a single one if there are none.
+    /// The calls for an event.
     pub(super) fn calls(&self, told: &BTreeMap<String, String>) -> Vec<Alert> {
-        let recipients: Vec<ElementRef<'c>> = self.element.children_named("recipient").collect();
-        if recipients.is_empty() {
-            return self.call(None, told).into_iter().collect();
-        }
-        recipients.into_iter().filter_map(|recipient| self.call(Some(recipient), told)).collect()
+        self.recipients().filter(|recipient| !recipient.wants_incidents()).map(|recipient| recipient.call(told)).collect()
     }
 
-    fn call(&self, recipient: Option<ElementRef<'c>>, told: &BTreeMap<String, String>) -> Option<Alert> {
-        let meta = self.values(recipient, "meta_attributes");
-        if meta.get("enabled").is_some_and(|text| !is_true(text)) {
-            return None;
+    /// The enabled recipients. An alert without any is called once, too.
+    pub(super) fn recipients(&self) -> impl Iterator<Item = Recipient<'_, 'c>> {
+        let mut elements: Vec<Option<ElementRef<'c>>> = self.element.children_named("recipient").map(Some).collect();
+        if elements.is_empty() {
+            elements.push(None);
         }
-        let mut variables: BTreeMap<String, String> = self
-            .values(recipient, "instance_attributes")
-            .iter()
-            // Other names can't be names of variables.
-            .filter(|(name, _)| !name.is_empty() && !name.contains('='))
-            .map(|(name, value)| (name.to_string(), value.to_string()))
-            .collect();
-        variables.extend(told.clone());
-        if let Some(value) = recipient.and_then(|recipient| recipient.attr("value")) {
-            variables.insert("CRM_alert_recipient".to_owned(), value.to_owned());
-            variables.insert("CRM_notify_recipient".to_owned(), value.to_owned());
-        }
-        let timeout_ms = meta.get("timeout").and_then(parse_interval_ms).filter(|&timeout| timeout > 0);
-        Some(Alert {
-            id: self.element.id().unwrap_or_default().to_owned(),
-            path: self.element.attr("path").unwrap_or_default().to_owned(),
-            timeout_ms: timeout_ms.unwrap_or(TIMEOUT_MS),
-            timestamp_format: meta.get("timestamp-format").unwrap_or(TIMESTAMP_FORMAT).to_owned(),
-            variables,
-        })
+        let all =
+            elements.into_iter().map(|element| Recipient { agent: self, element, meta: self.values(element, "meta_attributes") });
+        all.filter(|recipient| recipient.meta.get("enabled").is_none_or(is_true))
     }
 
     /// The values of a recipient override those of the alert.
@@ -112,5 +92,48 @@ impl<'c> AlertAgent<'c> {
             read_sets(owner.children(), kind, scope, &input, words, &mut values, &mut NextChange::default());
         }
         values
+    }
+}
+
+/// A recipient of an alert, or the alert itself if it has none.
+#[derive(Debug)]
+pub(super) struct Recipient<'a, 'c> {
+    agent: &'a AlertAgent<'c>,
+    element: Option<ElementRef<'c>>,
+    pub(super) meta: NameValues,
+}
+
+impl Recipient<'_, '_> {
+    pub(super) fn id(&self) -> &str {
+        self.element.unwrap_or(self.agent.element).id().unwrap_or_default()
+    }
+
+    /// Whether it is told about incidents instead of single events.
+    pub(super) fn wants_incidents(&self) -> bool {
+        self.meta.get("incidents").is_some_and(is_true)
+    }
+
+    pub(super) fn call(&self, told: &BTreeMap<String, String>) -> Alert {
+        let mut variables: BTreeMap<String, String> = self
+            .agent
+            .values(self.element, "instance_attributes")
+            .iter()
+            // Other names can't be names of variables.
+            .filter(|(name, _)| !name.is_empty() && !name.contains('='))
+            .map(|(name, value)| (name.to_string(), value.to_string()))
+            .collect();
+        variables.extend(told.clone());
+        if let Some(value) = self.element.and_then(|recipient| recipient.attr("value")) {
+            variables.insert("CRM_alert_recipient".to_owned(), value.to_owned());
+            variables.insert("CRM_notify_recipient".to_owned(), value.to_owned());
+        }
+        let timeout_ms = self.meta.get("timeout").and_then(parse_interval_ms).filter(|&timeout| timeout > 0);
+        Alert {
+            id: self.agent.element.id().unwrap_or_default().to_owned(),
+            path: self.agent.element.attr("path").unwrap_or_default().to_owned(),
+            timeout_ms: timeout_ms.unwrap_or(TIMEOUT_MS),
+            timestamp_format: self.meta.get("timestamp-format").unwrap_or(TIMESTAMP_FORMAT).to_owned(),
+            variables,
+        }
     }
 }

@@ -8,7 +8,7 @@ use pengine_control::Happening;
 use crate::core::{CallEnd, Member, RecordedResult, execution_status};
 
 /// The version of Pacemaker with these variables. Agents check whether there is one.
-const VERSION: &str = "3.0.2";
+pub(super) const VERSION: &str = "3.0.2";
 
 /// An event for alert agents.
 #[derive(Debug, Clone, Copy)]

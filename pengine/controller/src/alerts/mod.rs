@@ -2,9 +2,11 @@
 //! calls.
 //!
 //! Every node calls its own programs: for results of its own agents, and for all changes of nodes, fencing and attributes.
+//! Only the coordinator calls those that want incidents instead.
 
 mod agents;
 mod event;
+mod incident_recipients;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,6 +17,7 @@ use crate::core::{Member, Now, RemoteState, StateChange};
 
 use agents::AlertAgent;
 use event::AlertEvent;
+pub use incident_recipients::IncidentRecipient;
 
 /// A call of an alert agent.
 #[derive(Debug, Clone, PartialEq, Eq)]

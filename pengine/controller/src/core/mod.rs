@@ -90,7 +90,9 @@ pub use obstacles::{Obstacle, WatchdogFlaw, obstacles};
 pub use operation::{Operation, RecurringKey};
 pub use option::{ClusterOption, use_old_option_names};
 pub use overview::health::FAILED_ALERT;
-pub use overview::metrics::metric;
+pub use overview::metric_family::{MetricFamily, metric};
+pub use overview::survey::Survey;
+pub use overview::troubles::{Course, Trouble};
 pub use own_schema::{own_schema, parse_noting_schema, set_own_schema, with_own_schema};
 pub use process_exit::{ExitKind, ProcessExit};
 pub use recording::execution_status;
@@ -165,6 +167,28 @@ impl Core {
     #[must_use]
     pub fn shared(&self) -> &SharedState {
         &self.context.shared
+    }
+
+    /// The values of a private attribute, by node.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn private_values(&self, name: &str) -> BTreeMap<String, String> {
+        let values = self.context.shared.attributes.get(name).into_iter().flat_map(|attribute| &attribute.hidden);
+        values.filter_map(|(node, value)| Some((node.clone(), value.clone()?))).collect()
+    }
+
+    /// The metrics of each node, resource and problem. They are no part of the answer to [`Ask::Metrics`], which travels to all nodes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn labelled_metrics(&self) -> String {
+        self.overview().labelled_metrics()
+    }
+
+    /// What is wrong with the cluster now.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn survey(&self) -> Survey {
+        self.overview().survey()
     }
 
     /// Restores the tickets of an earlier run.

@@ -1,12 +1,37 @@
-//! Which issues need attention, and which ones only follow from others.
+//! Which issues need attention, which are critical, and which ones only follow from others.
 
 use std::collections::BTreeSet;
 
 use pengine::wanted::{Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Objection, base_name};
+use pengine_control::ProblemKind;
 
 use super::absent_remotes::failed_start;
 use super::{Aftermath, Issue, IssueKind, Level};
+
+impl Issue {
+    /// Whether a resource is down, data is in danger, or the cluster can't act.
+    #[must_use]
+    pub fn is_critical(&self) -> bool {
+        match &self.what {
+            _ if self.level == Level::Note => false,
+            IssueKind::Duplicate(_)
+            | IssueKind::NoQuorum { is_ignored: false }
+            | IssueKind::UncleanNode { .. }
+            | IssueKind::DueFencing { .. }
+            | IssueKind::FencingCostsQuorum { .. }
+            | IssueKind::FailedFencing { .. }
+            | IssueKind::NoFenceDevice { .. }
+            | IssueKind::Failed { aftermath: Aftermath::Blocked | Aftermath::NotRecovered, .. }
+            | IssueKind::Faulty { is_blocked: true, .. }
+            | IssueKind::RepeatedActions { .. } => true,
+            IssueKind::Unmet(shortfall) => shortfall.wanted.is_outage() || matches!(shortfall.wanted, Wanted::Recovery(_)),
+            // Its category is all that is known, and that doesn't tell whether a failed resource runs again.
+            IssueKind::Reported(problem) => problem.kind <= ProblemKind::StoppedResource,
+            _ => false,
+        }
+    }
+}
 
 /// What the other issues say about the subject of a shortfall.
 struct Company {

@@ -4,9 +4,12 @@ use std::collections::BTreeSet;
 
 use pengine::base_name;
 use pengine::wanted::ConfigurationView;
+use pengine_control::ClusterStatus;
 use serde::{Deserialize, Serialize};
 
 use super::Overview;
+use super::metric_family::metric;
+use crate::verdict::Verdict;
 
 /// Counters since the last change of the members.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,20 +31,12 @@ pub(in crate::core) struct Counters {
 impl Overview<'_> {
     pub(in crate::core) fn metrics(&self) -> String {
         let Counters { decisions, transitions, incomplete, succeeded, failed, fenced } = self.context.counters;
-        let (status, verdict) = (self.status(), self.verdict());
+        let (verdict, reading) = self.verdict_with_reading();
+        let status = self.status_without_text(&reading.status);
         let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
         let unknown = status.resources.iter().filter(|resource| status.is_unknown(resource)).count();
         let active = status.resources.iter().filter(|resource| resource.node.is_some()).count() - unknown;
-        let instances =
-            |has_failed| status.resources.iter().filter(move |found| found.node.is_some() && found.failed == has_failed);
-        let [failing, healthy]: [BTreeSet<&str>; 2] =
-            [true, false].map(|has_failed| instances(has_failed).map(|found| base_name(&found.id)).collect());
-        let mut failed_ones = &failing - &healthy;
-        if !failed_ones.is_empty() {
-            let view = ConfigurationView::of(self.context.document.cib(), &self.context.engine_settings());
-            failed_ones.retain(|primitive| !view.is_told_to_stop(primitive));
-        }
-        let down = &verdict.down() | &failed_ones;
+        let down = self.down(&status, &verdict);
         let online = status.nodes.iter().filter(|node| node.online).count();
         let values = [
             ("counter", "decisions_total", "Runs of the scheduler.", decisions),
@@ -62,10 +57,18 @@ impl Overview<'_> {
         ];
         values.map(|(kind, name, help, value)| metric(kind, name, help, value)).concat()
     }
-}
 
-/// One counter or gauge.
-#[must_use]
-pub fn metric(kind: &str, name: &str, help: &str, value: u64) -> String {
-    format!("# HELP pengine_{name} {help}\n# TYPE pengine_{name} {kind}\npengine_{name} {value}\n")
+    /// The primitives that should run, and run nowhere or have failed.
+    pub(super) fn down<'s>(&self, status: &'s ClusterStatus, verdict: &'s Verdict) -> BTreeSet<&'s str> {
+        let instances =
+            |has_failed| status.resources.iter().filter(move |found| found.node.is_some() && found.failed == has_failed);
+        let [failing, healthy]: [BTreeSet<&str>; 2] =
+            [true, false].map(|has_failed| instances(has_failed).map(|found| base_name(&found.id)).collect());
+        let mut failed_ones = &failing - &healthy;
+        if !failed_ones.is_empty() {
+            let view = ConfigurationView::of(self.context.document.cib(), &self.context.engine_settings());
+            failed_ones.retain(|primitive| !view.is_told_to_stop(primitive));
+        }
+        &verdict.down() | &failed_ones
+    }
 }

@@ -1,9 +1,13 @@
 //! Reports on the cluster. They read the parts of the core, and change nothing.
 
 pub(super) mod health;
+mod labelled_metrics;
+pub(super) mod metric_family;
 pub(super) mod metrics;
 mod rediscovery;
 mod status;
+pub(super) mod survey;
+pub(super) mod troubles;
 
 use super::context::Context;
 use super::executor::Executor;

@@ -1,0 +1,37 @@
+//! The troubles of a cluster, for the alerts about incidents.
+
+use pengine_control::TransitionState;
+
+use super::Overview;
+use super::troubles::{Trouble, troubles};
+
+/// What is wrong with a cluster at one moment.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Survey {
+    /// The name of the cluster, or else that of the coordinator.
+    pub cluster: String,
+    /// The cluster nodes that are online.
+    pub members: Vec<String>,
+    /// The troubles, the most urgent first.
+    pub troubles: Vec<Trouble>,
+    /// Whether all else is known to be well. That isn't so while the cluster finds out what runs.
+    pub is_complete: bool,
+}
+
+impl Overview<'_> {
+    pub(in crate::core) fn survey(&self) -> Survey {
+        let (context, members) = (self.context, &self.context.members);
+        let mut survey = Survey {
+            cluster: context.document.named_option(&["cluster-name"]).unwrap_or(&context.settings.node).to_owned(),
+            members: members.online().members.iter().map(|member| member.name.clone()).collect(),
+            ..Survey::default()
+        };
+        // The last nodes stop everything on purpose.
+        if !survey.members.iter().all(|member| members.is_leaving(member)) {
+            let (verdict, reading) = self.verdict_with_reading();
+            survey.troubles = troubles(&verdict, &reading.status.nodes);
+            survey.is_complete = self.executor.state(context) != TransitionState::Starting && !self.is_probing();
+        }
+        survey
+    }
+}
