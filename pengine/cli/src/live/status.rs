@@ -19,7 +19,9 @@ Examples:
   Update the view whenever something happens:
     pengine status --watch
   Print JSON for a program:
-    pengine status --output-as=json";
+    pengine status --output-as=json
+  Check the cluster from Nagios, Icinga, Naemon or Checkmk:
+    pengine status --nagios";
 
 /// Show the state of the cluster, its problems, and the actions in progress
 #[derive(Debug, Args)]
@@ -33,6 +35,9 @@ pub(in super::super) struct StatusArgs {
     /// Show the state once (default)
     #[arg(short = '1', long, conflicts_with = "watch")]
     one_shot: bool,
+    /// Print one line with performance data, and exit as a Nagios plugin: 0 OK, 1 warning, 2 critical, 3 unknown
+    #[arg(long, conflicts_with_all = ["watch", "output_as"])]
+    pub(super) nagios: bool,
 }
 
 impl StatusArgs {

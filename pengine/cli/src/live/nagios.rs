@@ -1,0 +1,77 @@
+//! `pengine status --nagios`: the state of the cluster as a check for Nagios, Icinga and their relatives.
+
+use pengine::base_name;
+use pengine_controller::verdict::Issue;
+
+use super::super::CommandError;
+use super::super::output::print_stdout;
+use super::Daemon;
+use super::health::StatusReport;
+use super::palette::Tone;
+
+/// The result of a check. Its number is the exit status.
+#[derive(Debug, Clone, Copy)]
+enum State {
+    Ok = 0,
+    Warning = 1,
+    Critical = 2,
+    Unknown = 3,
+}
+
+impl State {
+    fn word(self) -> &'static str {
+        match self {
+            Self::Ok => "OK",
+            Self::Warning => "WARNING",
+            Self::Critical => "CRITICAL",
+            Self::Unknown => "UNKNOWN",
+        }
+    }
+}
+
+/// Prints one line, and returns the exit status. An error is a result too, because Nagios reads only the standard output.
+pub(super) fn check(daemon: &Daemon) -> u8 {
+    let report = daemon.connect_with_timeout().and_then(|mut client| StatusReport::ask(daemon, &mut client));
+    let (state, text, data) = match report {
+        Ok(report) => (state_of(&report), summary(&report), performance_data(&report)),
+        Err(CommandError { message, .. }) => (State::Unknown, message, String::new()),
+    };
+    // A bar would begin the performance data.
+    let text = text.replace('|', "/").replace(char::is_control, " ");
+    print_stdout(format!("PENGINE {} - {text}{data}\n", state.word())).map_or(State::Unknown, |_| state) as u8
+}
+
+fn state_of(report: &StatusReport) -> State {
+    let misses_node = report.status.nodes.iter().any(|node| !node.online && !node.standby && !node.maintenance);
+    match () {
+        () if report.is_local_copy() || report.health.is_none() => State::Unknown,
+        () if report.verdict.issues().iter().any(Issue::is_critical) => State::Critical,
+        () if misses_node || report.headline().0 == Tone::Bad => State::Warning,
+        () => State::Ok,
+    }
+}
+
+/// The problem that explains the most urgent critical issue, or else the first one.
+fn summary(report: &StatusReport) -> String {
+    let verdict = &report.verdict;
+    let critical = verdict.issues().iter().find(|issue| issue.is_critical());
+    let explains = |problem: &&Issue| critical.is_some_and(|issue| base_name(issue.subject()) == base_name(problem.subject()));
+    let first = verdict.problems().find(explains).or_else(|| verdict.problems().next());
+    match (first, verdict.problems().count()) {
+        (None, _) => report.headline().1,
+        (Some(problem), 1) => problem.to_string(),
+        (Some(problem), count) => format!("{problem} (and {} more)", count - 1),
+    }
+}
+
+fn performance_data(report: &StatusReport) -> String {
+    let (status, verdict) = (&report.status, &report.verdict);
+    let online = status.nodes.iter().filter(|node| node.online).count();
+    let active = status.resources.iter().filter(|resource| resource.node.is_some() && !status.is_unknown(resource)).count();
+    format!(
+        " | problems={};;;0 nodes_online={online};;;0;{} resources_active={active};;;0 failures={};;;0",
+        verdict.problems().count(),
+        status.nodes.len(),
+        status.failures.len()
+    )
+}
