@@ -11,6 +11,7 @@ mod crash_safety;
 mod executor;
 mod fencing;
 mod first_run;
+mod monitoring;
 mod other_users;
 mod preflight;
 mod promptness;

@@ -42,6 +42,7 @@ Release: 1%{?dist}
 Summary: Commands for high-availability clusters
 License: (MIT OR Apache-2.0) AND MIT AND ISC
 Suggests: pengined
+Suggests: curl
 
 %description
 pengine shows what a cluster would do and why, and controls a running cluster.

@@ -5,6 +5,7 @@
 
 mod console;
 mod evidence;
+mod incidents;
 mod machine;
 mod parameters;
 mod site;
@@ -164,6 +165,11 @@ fn changed_parameters_leave_nothing_behind() {
 #[test]
 fn each_machine_can_tell_why_a_start_has_failed() {
     evidence::reaches_all_machines(&site(3));
+}
+
+#[test]
+fn an_incident_is_reported_once_although_the_coordinator_is_lost() {
+    incidents::are_reported_once(&site(3));
 }
 
 /// NODE-1: a node is fenced before its services start elsewhere, also if it can only send or only receive.
