@@ -68,6 +68,12 @@ pub mod simulate {
     pub use crate::report::session::{Shortcuts, simulate_with};
 }
 
+/// Plans for taking one node after the other out of service.
+#[doc(hidden)]
+pub mod roll {
+    pub use crate::analysis::audit::roll::{Lack, LackKind, Obstacle, Request, Survey, Turn, plan};
+}
+
 /// The search for changes that make a cluster do what somebody expects. The controller has the language of expectations.
 #[doc(hidden)]
 pub mod search {
@@ -88,6 +94,6 @@ pub mod history {
     // The programs of this project share the action log. It is no part of the API.
     #[doc(hidden)]
     pub use crate::report::history::{
-        ActionLog, Actions, Clues, Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage,
+        ActionLog, Actions, Clues, Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Loss, Passage,
     };
 }

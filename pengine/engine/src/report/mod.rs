@@ -28,6 +28,7 @@ pub mod passage;
 mod rebalancing;
 mod remarks;
 mod resources;
+mod roll;
 mod schedule;
 mod scores;
 pub(crate) mod session;

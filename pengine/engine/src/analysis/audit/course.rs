@@ -127,7 +127,7 @@ impl Start {
 
 /// What the simulated surroundings must leave as it is: quorum that an event grants, and promotion scores in the configuration, which no
 /// stop removes.
-fn known_facts(cib: &Cib, events: &Events) -> Premises {
+pub(super) fn known_facts(cib: &Cib, events: &Events) -> Premises {
     let has_quorum = events.injections.quorum.as_deref().is_some_and(is_true);
     let mut premises = if has_quorum { Premises::default().quorum(1) } else { Premises::default() };
     for node in cib.section("nodes").into_iter().flat_map(ElementRef::children) {

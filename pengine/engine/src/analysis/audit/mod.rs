@@ -13,6 +13,7 @@ mod network;
 mod outcome;
 mod pending;
 mod premises;
+pub(crate) mod roll;
 mod scenario;
 mod scope;
 mod services;

@@ -53,7 +53,7 @@ pub(super) struct StableState {
     /// Services that were started, with their nodes.
     pub started: BTreeSet<(String, String)>,
     /// Services that were demoted, with their nodes.
-    demoted: BTreeSet<(String, String)>,
+    pub demoted: BTreeSet<(String, String)>,
     /// Nodes whose connections were started.
     pub connected: BTreeSet<String>,
     /// Nodes that wait for a fencing that nobody can carry out.

@@ -9,6 +9,15 @@ use crate::read::history::matching::base_name;
 /// A resource and an operation. Instances of a clone count as one resource.
 type Key<'c> = (&'c str, &'c str);
 
+/// How long an operation has taken when it succeeded.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Measurement {
+    pub(crate) resource: String,
+    pub(crate) operation: String,
+    pub(crate) node: String,
+    pub(crate) ms: u64,
+}
+
 /// The longest times that are known, in milliseconds.
 #[derive(Default)]
 pub(super) struct Durations<'c> {
@@ -34,6 +43,13 @@ impl<'c> Durations<'c> {
             }
         }
         durations
+    }
+
+    pub(super) fn with(mut self, measurements: &'c [Measurement]) -> Self {
+        for Measurement { resource, operation, node, ms } in measurements {
+            self.add((resource, operation), node, *ms);
+        }
+        self
     }
 
     fn add(&mut self, key: Key<'c>, node: &'c str, time: u64) {

@@ -14,6 +14,8 @@ use crate::cib::Cib;
 use crate::read::history::matching::base_name;
 use crate::transition::Transition;
 use durations::Durations;
+#[doc(hidden)]
+pub use durations::Measurement;
 use name::ActionName;
 use timeline::{Span, timeline};
 
@@ -61,7 +63,12 @@ struct Changes {
 /// A promoted instance that restarts has two entries.
 #[must_use]
 pub fn interruptions(cib: &Cib, transition: &Transition) -> Vec<Interruption> {
-    let durations = Durations::read(cib);
+    interruptions_by(cib, &[], transition)
+}
+
+/// The same with further measurements. A history has only the last operation, so it rarely tells how long a stop takes.
+pub(crate) fn interruptions_by(cib: &Cib, measurements: &[Measurement], transition: &Transition) -> Vec<Interruption> {
+    let durations = Durations::read(cib).with(measurements);
     let instances = changes(transition, &durations);
     let mut successors = successors(&instances);
     let mut found = Vec::new();

@@ -1,11 +1,13 @@
 //! What a cluster has really done. Each `pengined` logs what it hears of, so the logs of the nodes overlap, and each has gaps.
 
+mod downtime;
 mod entry;
 mod merge;
 mod text;
 
 use std::collections::BTreeMap;
 
+pub use downtime::Loss;
 pub use entry::{Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
 pub use text::{Actions, Clues};
 pub(super) use text::{TimeSpent, interruption};

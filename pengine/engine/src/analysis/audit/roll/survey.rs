@@ -1,0 +1,166 @@
+//! What a cluster provides at one moment, and what it lacks of that later.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use super::super::premises::Premises;
+use super::super::services::{Services, leaves, service_of};
+use crate::cib::{Cib, Score};
+use crate::model::{Resource, Role, SchedulerState, Settings, Task};
+use crate::place::promotion_score::agent_score;
+use crate::schedule::Snapshot;
+
+/// The services that are meant to run, without fence devices.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+pub struct Survey {
+    pub(crate) services: BTreeMap<String, Presence>,
+}
+
+/// Where a service is active.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default))]
+pub(crate) struct Presence {
+    pub nodes: BTreeSet<String>,
+    pub primaries: BTreeSet<String>,
+    /// The nodes whose instances the agent offers for a promotion.
+    candidates: BTreeSet<String>,
+    /// The time in which the monitors of all roles of a promotable clone run once.
+    score_age_ms: u32,
+    /// It may be down while a node is away.
+    is_dispensable: bool,
+    /// It connects a remote node. Users notice only what runs there.
+    pub is_connection: bool,
+}
+
+/// How a service is worse off than before.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Lack {
+    /// The service.
+    pub service: String,
+    /// What it lacks.
+    pub kind: LackKind,
+}
+
+/// What a service lacks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum LackKind {
+    /// It is still active on the node that should be empty.
+    Departure,
+    /// It runs nowhere.
+    Place,
+    /// It has no promoted instance.
+    Primary,
+    /// It has fewer instances.
+    Instance,
+    /// Fewer of its instances could be promoted.
+    Candidate,
+}
+
+impl LackKind {
+    /// Whether users notice it.
+    #[must_use]
+    pub fn is_outage(self) -> bool {
+        matches!(self, Self::Place | Self::Primary)
+    }
+}
+
+impl Survey {
+    /// The services of a CIB. The premises say whose loss is accepted.
+    #[must_use]
+    pub fn of(cib: &Cib, settings: &Settings, premises: &Premises) -> Self {
+        Self::of_run(&Snapshot::read(cib, settings).run, premises)
+    }
+
+    pub(super) fn of_run(run: &SchedulerState<'_>, premises: &Premises) -> Self {
+        let (cluster, all) = (&run.cluster, Services::in_cluster(&run.cluster));
+        let accepted = premises.accepted_services(cluster);
+        let owned = |nodes: BTreeSet<&str>| nodes.into_iter().map(str::to_owned).collect();
+        let presence = |service: &String| Presence {
+            nodes: owned(all.nodes(service)),
+            primaries: owned(all.primaries(service)),
+            is_dispensable: accepted.contains(service),
+            is_connection: all.is_connection(service),
+            ..Presence::default()
+        };
+        let names = all.names().filter(|service| !all.is_fence_device(service));
+        let mut services: BTreeMap<_, _> = names.map(|service| (service.clone(), presence(service))).collect();
+        for leaf in leaves(cluster).filter(|&leaf| cluster.is_promotable(leaf)) {
+            let Some(presence) = services.get_mut(service_of(cluster, leaf)) else { continue };
+            let is_offered = |&&node: &&_| agent_score(run, leaf, node).is_some_and(|score| score >= Score::default());
+            presence.candidates.extend(cluster[leaf].active_on.iter().filter(is_offered).map(|&node| cluster[node].name.clone()));
+            presence.score_age_ms = score_age_ms(&cluster[leaf]);
+        }
+        Self { services }
+    }
+
+    /// Whether the service may be down while a node is away.
+    #[must_use]
+    pub fn is_dispensable(&self, service: &str) -> bool {
+        self.services.get(service).is_some_and(|presence| presence.is_dispensable)
+    }
+
+    /// What is lacking while a node should be empty.
+    #[must_use]
+    pub fn lacks_without(&self, node: &str, before: &Self) -> Vec<Lack> {
+        self.compare(before, |now, before| {
+            let outage = now.outage(before).filter(|_| !now.is_dispensable && !now.is_connection);
+            now.nodes.contains(node).then_some(LackKind::Departure).or(outage)
+        })
+    }
+
+    /// What is lacking while all should be as before.
+    #[must_use]
+    pub fn lacks(&self, before: &Self) -> Vec<Lack> {
+        self.compare(before, |now, before| {
+            let instance = (now.nodes.len() < before.nodes.len()).then_some(LackKind::Instance);
+            let candidate = (now.candidates.len() < before.candidates.len()).then_some(LackKind::Candidate);
+            now.outage(before).or(instance).or(candidate)
+        })
+    }
+
+    /// How old the promotion scores of a node can be. The primary's monitor may set them, so a replica that has just started can still have
+    /// its score from before it stopped.
+    #[must_use]
+    pub fn age_of_scores(&self, node: &str) -> Duration {
+        let ages = self.services.values().filter(|presence| presence.nodes.contains(node)).map(|presence| presence.score_age_ms);
+        Duration::from_millis(ages.max().unwrap_or(0).into())
+    }
+
+    /// How many primaries a node has, and how many services run only there.
+    pub(super) fn burden(&self, node: &str) -> (usize, usize) {
+        let own = || self.services.values().filter(|presence| presence.nodes.contains(node) && !presence.is_connection);
+        (
+            own().filter(|presence| presence.primaries.contains(node)).count(),
+            own().filter(|presence| presence.nodes.len() == 1).count(),
+        )
+    }
+
+    /// A service that somebody has stopped or deleted meanwhile lacks nothing.
+    fn compare(&self, before: &Self, lack: impl Fn(&Presence, &Presence) -> Option<LackKind>) -> Vec<Lack> {
+        let new = Presence::default();
+        let of_service = |(service, now): (&String, &Presence)| {
+            Some(Lack { service: service.clone(), kind: lack(now, before.services.get(service).unwrap_or(&new))? })
+        };
+        self.services.iter().filter_map(of_service).collect()
+    }
+}
+
+impl Presence {
+    fn outage(&self, before: &Self) -> Option<LackKind> {
+        if self.nodes.is_empty() && !before.nodes.is_empty() {
+            return Some(LackKind::Place);
+        }
+        (self.primaries.is_empty() && !before.primaries.is_empty()).then_some(LackKind::Primary)
+    }
+}
+
+/// The interval of the most frequent monitor, for the role in which that is longest.
+fn score_age_ms(resource: &Resource) -> u32 {
+    let monitors = || resource.ops.iter().filter(|op| op.enabled && op.task == Task::Monitor && op.interval_ms > 0);
+    let shortest = |is_promoted: bool| {
+        let of_role = monitors().filter(|op| (op.role.as_deref().and_then(Role::parse) == Some(Role::Promoted)) == is_promoted);
+        of_role.map(|op| op.interval_ms).min()
+    };
+    shortest(true).max(shortest(false)).unwrap_or(0)
+}

@@ -1,0 +1,121 @@
+use super::super::Audit;
+use super::*;
+use crate::crm_language::parse;
+
+const NODES: [&str; 3] = ["a", "b", "c"];
+const CLUSTER: &str =
+    "node a attributes standby=off\nnode b\nnode c\nproperty fencing-enabled=false\nrsc_defaults resource-stickiness=100\n";
+const WEB: &str = "primitive web ocf:heartbeat:Dummy\nlocation near web 1: a\n";
+
+fn database(agent: &str) -> String {
+    format!(
+        "primitive db ocf:heartbeat:{agent} op monitor interval=15s role=Promoted op monitor interval=16s role=Unpromoted \
+         op monitor interval=1h role=Unpromoted\nclone dbs db meta promotable=true\n"
+    )
+}
+
+fn settings() -> Settings {
+    Settings { now: 1_700_000_000, ..Settings::default() }
+}
+
+/// A cluster that has started. Ties go to the first node.
+fn running(resources: &str) -> Cib {
+    started(&format!("{CLUSTER}{resources}"))
+}
+
+fn started(text: &str) -> Cib {
+    let cib = Cib::parse(parse(text).unwrap().0.to_xml()).unwrap();
+    Cib::parse(Audit::begin(&cib, &settings()).assumed_state().0.to_xml()).unwrap()
+}
+
+fn turns(cib: &Cib, last: Option<&str>, premises: &Premises) -> Vec<Turn> {
+    plan(cib, &settings(), Request { nodes: &NODES.map(str::to_owned), last, premises, measurements: &[] })
+}
+
+/// Each node, with the services that it interrupts.
+fn order(resources: &str, last: Option<&str>) -> String {
+    let turn = |turn: Turn| turn.interruptions.iter().fold(turn.node, |line, found| format!("{line} {}", found.resource));
+    turns(&running(resources), last, &Premises::default()).into_iter().map(turn).collect::<Vec<_>>().join(", ")
+}
+
+fn obstacles(cib: &Cib, premises: &Premises) -> Vec<String> {
+    turns(cib, None, premises).iter().flat_map(Turn::obstacle_texts).collect()
+}
+
+#[test]
+fn a_service_moves_only_once() {
+    assert_eq!(order(WEB, None), "b, c, a web");
+}
+
+#[test]
+fn the_primary_switches_once_and_its_replicas_are_no_interruption() {
+    assert_eq!(order(&database("Stateful"), None), "b, c, a db");
+}
+
+#[test]
+fn a_former_primary_does_not_win_its_role_back_by_its_old_score() {
+    let scores = "node a attributes master-db=1001\nnode b attributes master-db=1000\nnode c attributes master-db=990\n";
+    let text = format!("{scores}property fencing-enabled=false\n{}", database("pgsqlms").replace("=true", "=true notify=true"));
+    let turns = turns(&started(&text), None, &Premises::default());
+    assert_eq!(
+        turns.iter().map(|turn| (turn.interruptions.len(), turn.obstacles.len())).collect::<Vec<_>>(),
+        [(0, 0), (0, 0), (1, 0)]
+    );
+}
+
+#[test]
+fn a_service_that_returns_to_its_node_is_interrupted_twice() {
+    assert_eq!(order(&WEB.replace("1:", "1000:"), None), "b, c, a web web");
+}
+
+#[test]
+fn a_live_migration_is_no_interruption() {
+    assert_eq!(order(&WEB.replace("Dummy", "Dummy meta allow-migrate=true"), None), "b, c, a");
+}
+
+#[test]
+fn the_order_avoids_the_node_that_has_to_come_last() {
+    assert_eq!(order(WEB, Some("c")), "b, a web, c");
+    // Here the service would go to c, and would have to move again.
+    assert_eq!(order(&format!("{WEB}location second web 0: b\nlocation never web -inf: b\n"), Some("c")), "b, a web, c web");
+}
+
+#[test]
+fn a_service_without_another_node_is_an_obstacle_unless_its_loss_is_accepted() {
+    let cib = running(&format!("{WEB}location only web rule -inf: #uname ne a\n"));
+    assert_eq!(obstacles(&cib, &Premises::default()), ["web has nowhere else to run while a is away"]);
+    let turns = turns(&cib, None, &Premises::default().accepting_loss_of("web"));
+    assert_eq!(turns.iter().flat_map(Turn::effect_texts).collect::<Vec<_>>(), ["web is unavailable until a is back"]);
+    assert!(turns.iter().all(|turn| turn.obstacles.is_empty()));
+}
+
+#[test]
+fn an_unmanaged_service_is_an_obstacle_even_if_its_loss_is_accepted() {
+    let cib = Cib::parse(
+        running(&WEB.replace("Dummy", "Dummy meta is-managed=true"))
+            .to_xml()
+            .replace(r#"name="is-managed" value="true""#, r#"name="is-managed" value="false""#),
+    );
+    assert_eq!(
+        obstacles(&cib.unwrap(), &Premises::default().accepting_loss_of("web")),
+        ["web would stay on a, because it is unmanaged, in maintenance or blocked"]
+    );
+}
+
+#[test]
+fn a_primary_that_needs_a_repair_is_an_obstacle() {
+    let found = obstacles(&running(&database("pgsql")), &Premises::default());
+    assert_eq!(found, ["db would not start again by itself when a is back"]);
+}
+
+#[test]
+fn a_replica_is_back_only_with_its_score() {
+    let cib = running(&database("Stateful"));
+    let survey = |cib: &Cib| Survey::of(cib, &settings(), &Premises::default());
+    let (xml, score) = (cib.to_xml(), r#"name="master-db" value="10""#);
+    let (head, tail) = xml.rsplit_once(score).unwrap();
+    let lagging = Cib::parse(format!("{head}{}{tail}", score.replace("10", "-1"))).unwrap();
+    assert_eq!(survey(&lagging).lacks(&survey(&cib)), [Lack { service: "db".to_owned(), kind: LackKind::Candidate }]);
+    assert_eq!(survey(&cib).lacks(&survey(&cib)), []);
+    assert_eq!(survey(&cib).age_of_scores("c").as_secs(), 16);
+}
