@@ -8,10 +8,13 @@ pub(super) mod files;
 mod handover;
 mod machine;
 mod node;
+mod patience;
 mod remote_key;
 mod remote_nodes;
 pub(super) mod report;
+mod roll;
 mod setup;
+mod shutdown;
 
 use std::path::{Path, PathBuf};
 
@@ -25,7 +28,10 @@ use self::node::{Node, NodeError};
 use self::remote_key::RemoteKey;
 use self::remote_nodes::AddRemoteArgs;
 use self::report::ReportArgs;
+use self::roll::RollArgs;
+use self::shutdown::{StartArgs, StopArgs};
 use super::live::node_removal;
+use super::live::steering::Steering;
 use super::output::print_stdout;
 use super::socket::SocketArg;
 use super::{CommandError, status};
@@ -50,13 +56,18 @@ Examples:
     pengine cluster join 192.0.2.11 --address 192.0.2.13
   Add a machine without corosync as a remote node:
     pengine cluster add-remote dave=192.0.2.21
+  Upgrade and reboot one node after the other:
+    pengine cluster roll --reboot -- apt-get --yes upgrade
+  Take the whole cluster down, and up again:
+    pengine cluster stop
+    pengine cluster start
   Take a running cluster over from Pacemaker:
     pengine cluster adopt --dry-run
     pengine cluster adopt
   Collect what happened in the last two hours, for a support case:
     pengine cluster report --since 2h";
 
-/// Create a cluster, add, remove and check nodes, and take over from Pacemaker
+/// Create, patch, stop and start a cluster, add and remove nodes, and take over from Pacemaker
 ///
 /// The program uses ssh to reach other nodes at the addresses in corosync.conf. It doesn't ask for passwords.
 #[derive(Debug, Args)]
@@ -115,6 +126,12 @@ enum ClusterCommand {
         #[arg(value_name = "ADDRESS")]
         machines: Vec<String>,
     },
+    /// Patch or reboot one node after the other: drain it, run a command, reboot it, and wait until it is back
+    Roll(RollArgs),
+    /// Stop all resources where they are, and then the cluster on all nodes
+    Stop(StopArgs),
+    /// Start the cluster on all nodes, and the resources when all have joined
+    Start(StartArgs),
     /// Replace a running Pacemaker by pengined on all nodes, while services go on
     Adopt,
     /// Replace pengined by Pacemaker on all nodes, with the present configuration, while services go on
@@ -138,6 +155,11 @@ impl ClusterArgs {
             ClusterCommand::RemoteKey { machines } => {
                 self.with_members(|members| remote_key::hand_out(members, machines, self.dry_run))
             }
+            ClusterCommand::Roll(args) => {
+                self.with_members(|members| args.run(members, socket, self.own_options(socket)?, self.dry_run))
+            }
+            ClusterCommand::Stop(args) => self.with_members(|members| args.run(members, &Steering::of(socket), self.dry_run)),
+            ClusterCommand::Start(args) => self.with_members(|members| args.run(members, &Steering::of(socket), self.dry_run)),
             ClusterCommand::Adopt => self.with_members(|members| Handover::new(Kind::Adopt, members)?.run(self.dry_run)),
             ClusterCommand::HandBack => self.with_members(|members| Handover::new(Kind::HandBack, members)?.run(self.dry_run)),
             ClusterCommand::RestartDaemon => {
@@ -300,6 +322,16 @@ impl ClusterArgs {
             named.push((host.unwrap_or_else(|| node.name.clone()), machine));
         }
         work(&named.iter().map(|(name, machine)| Member { name: name.trim(), machine: *machine }).collect::<Vec<_>>())
+    }
+
+    /// The options that lead another process to the same cluster and the same node.
+    fn own_options(&self, socket: &SocketArg) -> Result<Vec<String>, CommandError> {
+        let absolute = |path: &Path| std::path::absolute(path).map_err(|error| CommandError::new(status::SOFTWARE, error));
+        Ok(vec![
+            format!("--directory={}", absolute(&self.directory)?.display()),
+            format!("--here={}", self.own_node(&self.nodes()?)?.name),
+            format!("--socket={}", absolute(&socket.path())?.display()),
+        ])
     }
 
     /// The name with which the daemon starts on this machine.

@@ -50,6 +50,9 @@ echo "corosync-files=$(cat /etc/corosync/corosync.conf "${key:-/etc/corosync/aut
 echo "two-node-file=$(sed -n 's/^[[:space:]]*two_node:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)"
 echo "two-node=$(corosync_value runtime.votequorum.two_node)"
 echo "quorum-device=$(corosync_value quorum.device.model)"
+votes=$(corosync-quorumtool -s)
+echo "$votes" | sed -n 's/^Total votes: *\([0-9]*\).*/votes-total=\1/p; s/^Quorum: *\([0-9]*\).*/votes-needed=\1/p'
+echo "$votes" | sed -n 's/^ *[0-9][0-9]*  *\([0-9][0-9]*\) .*(local).*/votes-own=\1/p'
 echo "token-ms=$(corosync_value runtime.config.totem.token)"
 echo "consensus-ms=$(corosync_value runtime.config.totem.consensus)"
 

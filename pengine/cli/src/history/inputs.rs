@@ -69,8 +69,23 @@ fn has_no_inputs(path: &Path) -> CommandError {
 
 /// Those of the scheduler that saved the newest one on this machine, and those that its daemon gets from the other nodes.
 fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
+    let report = with_own(of_other_nodes(socket, since, until), since, until)?;
+    if report.inputs.is_empty() {
+        let reason = "there are no saved scheduler inputs on this machine; use --dir to specify a directory or a report \
+         that contains some";
+        return Err(CommandError::new(status::CANNOT_CREATE, reason));
+    }
+    Ok(report)
+}
+
+/// The same for a caller that needs only the action logs. These overlap, so it needs no warning about a missing node.
+pub(super) fn with_logs(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
+    with_own(other_inputs(socket, since, until)?.unwrap_or_default(), since, until)
+}
+
+fn with_own(others: OtherInputs, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
     let own = user_state_folder().map(|state| state.join("pengine/inputs"));
-    let OtherInputs { mut report, are_all, .. } = of_other_nodes(socket, since, until);
+    let OtherInputs { mut report, are_all, .. } = others;
     report.unreadable.iter().for_each(|(path, error)| print_warning(unreadable(path, error).message));
     if are_all && !report.inputs.is_empty() {
         return Ok(report);
@@ -86,11 +101,6 @@ fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -
             Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::PermissionDenied) => {}
             Err(error) => print_warning(unreadable(folder, &error).message),
         }
-    }
-    if report.inputs.is_empty() {
-        let reason = "there are no saved scheduler inputs on this machine; use --dir to specify a directory or a report \
-         that contains some";
-        return Err(CommandError::new(status::CANNOT_CREATE, reason));
     }
     Ok(report)
 }

@@ -11,10 +11,10 @@ use std::path::PathBuf;
 
 use crate::time;
 use clap::{Args, Subcommand};
-use pengine::history::{Decisions, Selection};
+use pengine::history::{ActionLog, Decisions, Selection};
 
 use super::answer::{Format, write};
-use super::output::print_note;
+use super::output::{print_note, print_warning};
 use super::socket::SocketArg;
 use super::{CommandError, parallel, status};
 use sequence::Sequence;
@@ -93,6 +93,12 @@ struct CommonArgs {
 #[derive(Debug, Subcommand)]
 enum HistoryCommand {
     Show(show::ShowArgs),
+}
+
+/// The actions of the running cluster since some time, and perhaps earlier ones. A warning says why some are missing.
+pub(super) fn action_log(socket: &SocketArg, since: i64) -> ActionLog {
+    let report = inputs::with_logs(socket, Some(since), None).inspect_err(|error| print_warning(&error.message));
+    report.map(|report| sequence::action_log(&report)).unwrap_or_default()
 }
 
 /// Shows the history. Returns the exit status.

@@ -82,7 +82,7 @@ impl<'i> Sequence<'i> {
             Some(cib) => Timeline::until_now(moments, cib, &Settings { now: real_now(), ..Settings::default() }),
             None => Timeline::of(moments),
         };
-        let log = ActionLog::of(report.action_logs.iter().flat_map(|(_, text)| ActionLog::parse(text)));
+        let log = action_log(report);
         Ok(Self { inputs, timeline: timeline.with_log(log), unusable })
     }
 
@@ -182,4 +182,8 @@ fn merge(mut nodes: BTreeMap<String, VecDeque<Recorded<'_>>>) -> Vec<(String, Re
         let Some(node) = waiting.min_by(|one, other| order(one.1, other.1)).map(|(node, _)| node.clone()) else { return merged };
         merged.extend(nodes.get_mut(&node).and_then(VecDeque::pop_front).map(|input| (node, input)));
     }
+}
+
+pub(super) fn action_log(report: &Report) -> ActionLog {
+    ActionLog::of(report.action_logs.iter().flat_map(|(_, text)| ActionLog::parse(text)))
 }

@@ -12,6 +12,7 @@ mod fence;
 mod health;
 mod interruption;
 mod moves;
+mod nagios;
 mod node;
 pub(super) mod node_removal;
 pub(super) mod other_inputs;
@@ -24,6 +25,7 @@ pub(super) mod remote_addition;
 mod resource;
 mod selection;
 mod status;
+pub(super) mod steering;
 mod table;
 mod ticket;
 mod wait;
@@ -56,9 +58,9 @@ use palette::Palette;
 pub(super) const EXIT_STATUSES: &str = "\
 Exit status of the commands that control a running cluster:
     0  success
-    1  the change is impossible, or has failed
-   64  wrong usage
-   65  a file can't be read
+    1  the change is refused, for example for an invalid value, or has failed
+   64  wrong usage, which includes an unknown agent or a missing parameter
+   65  a file can't be read, or a text in the crm language has a mistake, such as a duplicate id
    74  the output can't be written
    77  permission denied
   102  the daemon can't be reached, or has exited
@@ -111,6 +113,7 @@ pub(super) fn run(command: &LiveCommand, socket: &SocketArg) -> Result<u8, Comma
     };
     let daemon = Daemon::of(common, socket);
     match command {
+        LiveCommand::Status(args) if args.nagios => return Ok(nagios::check(&daemon)),
         LiveCommand::Status(args) => args.run(&daemon),
         LiveCommand::Node(args) => args.run(&daemon),
         LiveCommand::Resource(args) => args.run(&daemon),

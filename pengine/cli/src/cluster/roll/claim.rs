@@ -1,0 +1,40 @@
+//! Marks the node that a roll works on. The mark is in the configuration, so that a second roll on another machine sees it.
+
+use pengine::Cib;
+use pengine::cib::ElementRef;
+use pengine::cib::edit::pairs_named;
+use pengine_control::{Change, Lifetime, NodeChange};
+
+use super::super::patience::incomplete;
+use crate::CommandError;
+use crate::live::steering::Steering;
+
+/// The node attribute. Its value is the node on which the roll runs.
+const ATTRIBUTE: &str = "pengine-roll";
+
+/// The marked nodes, each with the node of its roll.
+pub(super) fn all(cib: &Cib) -> impl Iterator<Item = (&str, &str)> {
+    let nodes = cib.section("nodes").into_iter().flat_map(ElementRef::children);
+    nodes.filter_map(|node| node.attr("uname").zip(pairs_named(node, "instance_attributes", ATTRIBUTE).next()?.attr("value")))
+}
+
+pub(super) fn refuse_others(cib: &Cib, here: &str) -> Result<(), CommandError> {
+    let Some((node, origin)) = all(cib).find(|&(_, origin)| origin != here) else { return Ok(()) };
+    Err(incomplete(format_args!(
+        "a roll that was begun on {origin} is working on {node}, or has stopped there. Continue it on {origin}, or give it up with \
+         'pengine cluster roll --abandon'"
+    )))
+}
+
+pub(super) fn take(steering: &Steering, node: &str, here: &str) -> Result<(), CommandError> {
+    refuse_others(&steering.cib()?, here)?;
+    set(steering, node, Some(here))?;
+    // Of two rolls that begin at the same moment, at least one sees the other now.
+    refuse_others(&steering.cib()?, here).or_else(|error| set(steering, node, None).and(Err(error)))
+}
+
+pub(super) fn set(steering: &Steering, node: &str, origin: Option<&str>) -> Result<(), CommandError> {
+    let change =
+        NodeChange::Attribute { name: ATTRIBUTE.to_owned(), value: origin.map(str::to_owned), lifetime: Lifetime::Forever };
+    steering.change(Change::Node { node: node.to_owned(), change })
+}

@@ -1,0 +1,219 @@
+//! `pengine cluster roll`: patches or reboots one node after the other.
+//!
+//! The engine plans the order and says what a service lacks. These modules only carry that out, and write down each step before they
+//! take it, so that a roll can be continued after any interruption.
+
+mod boot;
+mod claim;
+mod command;
+mod progress;
+mod record;
+mod site;
+mod text;
+mod visit;
+mod watch;
+
+use std::time::Duration;
+
+use clap::Args;
+use pengine::cib::ElementRef;
+use pengine::cib::edit::is_resource;
+use pengine_host::duration::parse_duration;
+
+use self::progress::Roll;
+use self::record::{Leniency, Lock, Record, Report, Task};
+use self::site::{Site, Target};
+use super::machine::Member;
+use super::patience::{Patience, incomplete};
+use super::print_line;
+use crate::live::steering::{Steering, confirm};
+use crate::socket::SocketArg;
+use crate::{CommandError, real_now, status, time};
+
+/// Whoever repeats the command this soon after a roll has ended unseen has lost the connection, and wants no second roll.
+const UNSEEN_RESULT_S: i64 = 12 * 3600;
+
+const EXAMPLES: &str = "\
+Examples:
+  Show the order of the nodes, and what each resource would lose:
+    pengine cluster roll --dry-run --reboot
+  Upgrade and reboot all nodes:
+    pengine cluster roll --reboot -- apt-get --yes upgrade
+  Run a shell command on two nodes:
+    pengine cluster roll --node alice --node bob -- sh -c 'dnf --assumeyes upgrade && sync'
+  Continue after a problem, or show the result of the last roll:
+    pengine cluster roll";
+
+#[derive(Debug, Args)]
+#[command(after_help = EXAMPLES)]
+#[allow(clippy::struct_excessive_bools)]
+pub(super) struct RollArgs {
+    /// Reboot each node after the command
+    #[arg(long)]
+    reboot: bool,
+    /// Work only on this node; repeat for more [default: all cluster nodes and remote nodes]
+    #[arg(long = "node", value_name = "NAME")]
+    nodes: Vec<String>,
+    /// Let this resource be down while its node is away; repeat for more
+    #[arg(long, value_name = "RESOURCE")]
+    accept_loss: Vec<String>,
+    /// Begin a node although the status shows problems
+    #[arg(long)]
+    force: bool,
+    /// How long a node may take to drain, to reboot, to join, and to catch up; the command has no limit
+    #[arg(long, value_name = "TIME", value_parser = parse_duration, default_value = "30min")]
+    timeout: Duration,
+    /// Don't ask for confirmation
+    #[arg(long)]
+    yes: bool,
+    /// Give up a roll that has stopped; its node stays as it is
+    #[arg(long, conflicts_with_all = ["reboot", "nodes", "accept_loss", "force", "command"])]
+    abandon: bool,
+    /// The unit that continues a roll after a reboot says that nobody reads the output
+    #[arg(long, hide = true)]
+    unattended: bool,
+    /// The command to run as root on each node while it is in standby
+    #[arg(last = true, value_name = "COMMAND")]
+    command: Vec<String>,
+}
+
+impl RollArgs {
+    /// `own_options` tell another process of this program which cluster and node are meant.
+    pub(super) fn run(
+        &self,
+        members: &[Member<'_>],
+        socket: &SocketArg,
+        own_options: Vec<String>,
+        is_dry_run: bool,
+    ) -> Result<(), CommandError> {
+        let words = ["cluster", "roll", "--unattended", &format!("--timeout={}s", self.timeout.as_secs())].map(str::to_owned);
+        let continuation = [boot::own_program()?].into_iter().chain(words).chain(own_options).collect();
+        let site = &Site { steering: Steering::of(socket), socket, members, patience: Patience(self.timeout), continuation };
+        let lock = (!is_dry_run).then(Lock::take).transpose()?;
+        if self.abandon {
+            return abandon(site, lock.as_ref());
+        }
+        let task =
+            (self.reboot || !self.command.is_empty()).then(|| Task { command: self.command.clone(), reboots: self.reboot });
+        let record = match (Record::read()?, task) {
+            (Some(record @ Record { report: None, .. }), task) => self.continued(site, record, task)?,
+            (Some(record), task) if task.as_ref().is_none_or(|task| self.misses_result(&record, task)) && lock.is_some() => {
+                return show_result(record, lock.as_ref(), task.is_some());
+            }
+            (_, Some(task)) => self.begin(site, task)?,
+            (_, None) if is_dry_run => self.begin(site, Task { command: Vec::new(), reboots: false })?,
+            (_, None) => {
+                claim::refuse_others(&site.steering.cib()?, site.here())?;
+                let problem = "there is no roll to continue on this machine. To begin one, add --reboot, or a command after '--'";
+                return Err(CommandError::new(status::USAGE, problem));
+            }
+        };
+        let is_new = record.done.is_empty() && record.current.is_none();
+        let Some(lock) = lock else {
+            if is_new {
+                return print_line("All checks passed. Nothing was changed (dry run).");
+            }
+            // That fails if the roll is still running.
+            return Lock::take().and_then(|_| print_line(&text::state(&record, &site.steering.status()?.nodes)));
+        };
+        if is_new {
+            confirm("Begin?", self.yes)?;
+        }
+        Roll { site, lock, record }.run(self.unattended)
+    }
+
+    fn misses_result(&self, record: &Record, task: &Task) -> bool {
+        let is_same =
+            record.task == *task && self.nodes.iter().all(|name| record.done.iter().any(|done| done.eq_ignore_ascii_case(name)));
+        is_same && record.report.as_ref().is_some_and(|report| report.is_unseen && real_now() < report.ended + UNSEEN_RESULT_S)
+    }
+
+    /// Shows the plan, and fails if something stands in its way.
+    fn begin(&self, site: &Site<'_>, task: Task) -> Result<Record, CommandError> {
+        let cib = site.steering.cib()?;
+        claim::refuse_others(&cib, site.here())?;
+        let leniency = self.leniency(site, Leniency::default())?;
+        let named: Vec<Target> = self.nodes.iter().map(|name| site.target(name)).collect::<Result<_, _>>()?;
+        let mut targets = site.targets(&cib);
+        targets.retain(|target| named.is_empty() || named.iter().any(|named| named.name == target.name));
+        let rest = site.patience.rest(&site.steering)?;
+        let turns = site.plan(&rest, &targets, task.reboots, &leniency);
+        site.check(&rest, &targets, &turns, &leniency)
+            .map_err(|error| incomplete(format_args!("nothing was changed, because {}", error.message)))?;
+        print_line(&text::plan(&turns))?;
+        let (first, left) = (leniency.survey(&rest), turns.into_iter().map(|turn| turn.node).collect());
+        Ok(Record { task, leniency, began: rest.settings.now, first, done: Vec::new(), current: None, left, report: None })
+    }
+
+    /// The command can be corrected as long as it has succeeded nowhere. Nodes that are not begun can be left out.
+    fn continued(&self, site: &Site<'_>, mut record: Record, task: Option<Task>) -> Result<Record, CommandError> {
+        let is_untouched =
+            record.done.is_empty() && record.current.as_ref().is_none_or(|visit| visit.phase == record::Phase::Drain);
+        if task.as_ref().is_some_and(|task| *task != record.task && !is_untouched) {
+            return Err(incomplete(format_args!(
+                "another roll is not finished: {}\nContinue it with 'pengine cluster roll', or give it up with --abandon",
+                record.task.line()
+            )));
+        }
+        if !self.nodes.is_empty() {
+            let named: Vec<Target> = self.nodes.iter().map(|name| site.target(name)).collect::<Result<_, _>>()?;
+            let is_part = |name: &String| {
+                record
+                    .done
+                    .iter()
+                    .chain(&record.left)
+                    .chain(record.current.iter().map(|visit| &visit.node))
+                    .any(|part| part == name)
+            };
+            if let Some(Target { name, .. }) = named.iter().find(|target| !is_part(&target.name)) {
+                return Err(incomplete(format_args!(
+                    "a roll without {name} is not finished. Continue it first, or give it up with --abandon"
+                )));
+            }
+            record.left.retain(|name| named.iter().any(|target| target.name == *name));
+        }
+        record.task = task.unwrap_or(record.task);
+        record.leniency = self.leniency(site, record.leniency)?;
+        print_line(&format!("This roll began at {}, and is not finished: {}", time::text(record.began), record.task.line()))?;
+        Ok(record)
+    }
+
+    fn leniency(&self, site: &Site<'_>, mut leniency: Leniency) -> Result<Leniency, CommandError> {
+        for name in &self.accept_loss {
+            let cib = site.steering.cib()?;
+            let mut elements = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+            if !elements.any(|element| is_resource(element.name()) && element.id() == Some(name)) {
+                return Err(CommandError::new(status::USAGE, format_args!("--accept-loss: there is no resource '{name}'")));
+            }
+            leniency.accepted_losses.push(name.clone());
+        }
+        leniency.ignores_problems |= self.force;
+        Ok(leniency)
+    }
+}
+
+fn show_result(mut record: Record, lock: Option<&Lock>, was_repeated: bool) -> Result<(), CommandError> {
+    let Some(Report { ended, text, is_unseen }) = &mut record.report else { return Ok(()) };
+    print_line(&format!("The last roll ended at {}: {}\n{text}", time::text(*ended), record.task.line()))?;
+    *is_unseen = false;
+    if was_repeated {
+        print_line("No new roll was begun. If you want another one, run the command again.")?;
+    }
+    lock.map_or(Ok(()), |lock| lock.save(&record))
+}
+
+/// Without the lock, it only says what it would do.
+fn abandon(site: &Site<'_>, lock: Option<&Lock>) -> Result<(), CommandError> {
+    let (cib, nodes) = (site.steering.cib()?, site.steering.status()?.nodes);
+    let claimed: Vec<&str> = claim::all(&cib).map(|(node, _)| node).collect();
+    if claimed.is_empty() && Record::read().is_ok_and(|record| record.is_none_or(|record| record.report.is_some())) {
+        return print_line("Nothing to do: there is no unfinished roll");
+    }
+    let Some(lock) = lock else { return print_line("Would give up the unfinished roll") };
+    claimed.iter().try_for_each(|node| claim::set(&site.steering, node, None))?;
+    boot::cancel_continuation()?;
+    lock.clear()?;
+    print_line("The roll is given up")?;
+    let mut in_standby = nodes.iter().filter(|node| node.standby && claimed.contains(&node.name.as_str())).map(|node| &node.name);
+    in_standby.try_for_each(|name| print_line(&format!("{name} stays in standby until you run 'pengine node online {name}'")))
+}

@@ -1,0 +1,73 @@
+//! The plan, the state and the result of a roll, for people.
+
+use pengine::history::Loss;
+use pengine::roll::Turn;
+use pengine::shell_word;
+use pengine_control::NodeStatus;
+
+use super::super::patience::items;
+use super::record::{Phase, Record, Task};
+
+/// How many services the plan names for one node.
+const MOST_LINES: usize = 12;
+
+impl Task {
+    /// The command line for it.
+    pub(super) fn line(&self) -> String {
+        let options = [self.reboots.then_some("--reboot"), (!self.command.is_empty()).then_some("--")].into_iter().flatten();
+        let words: Vec<_> = options.map(Into::into).chain(self.command.iter().map(|word| shell_word(word))).collect();
+        format!("pengine cluster roll {}", words.join(" "))
+    }
+}
+
+pub(super) fn plan(turns: &[Turn]) -> String {
+    let lines = turns.iter().zip(1..).flat_map(|(turn, number)| {
+        let mut effects: Vec<String> = turn.effect_texts().collect();
+        if effects.is_empty() && turn.obstacles.is_empty() {
+            effects.push("no resource is interrupted".to_owned());
+        }
+        if effects.len() > MOST_LINES {
+            let rest = effects.split_off(MOST_LINES - 1).len();
+            effects.push(format!("{rest} more resources are interrupted"));
+        }
+        [format!("\n  {number}. {}", turn.node)].into_iter().chain(effects.into_iter().map(|effect| format!("\n       {effect}")))
+    });
+    format!("The nodes take their turns in this order:{}", lines.collect::<String>())
+}
+
+/// What a roll that has stopped leaves behind. `nodes` is empty if the daemon doesn't answer.
+pub(super) fn state(record: &Record, nodes: &[NodeStatus]) -> String {
+    let current = record.current.as_ref().map(|visit| {
+        let progress = match visit.phase {
+            Phase::Drain if record.task.command.is_empty() => "it has not rebooted",
+            Phase::Drain => "the command still has to be run",
+            Phase::FollowCommand { .. } => "the command may still be running",
+            Phase::Reboot => "it still has to reboot",
+            Phase::AwaitBoot { .. } => "it was told to reboot",
+            Phase::Rejoin => "it still has to join the cluster",
+            Phase::Restore => "its resources still have to be confirmed",
+        };
+        let state = nodes.iter().find(|node| node.name == visit.node).map_or("", |node| match (node.online, node.standby) {
+            (true, true) => " is in standby",
+            (true, false) => " is online",
+            (false, true) => " is offline and in standby",
+            (false, false) => " is offline",
+        });
+        format!("{}{state}: {progress}", visit.node)
+    });
+    let list = |label: &str, nodes: &[String]| (!nodes.is_empty()).then(|| format!("{label}: {}", nodes.join(", ")));
+    format!(
+        "The roll has stopped:{}\nFix the cause and run 'pengine cluster roll' to continue, or give it up with --abandon.",
+        items([list("done", &record.done), current, list("not begun", &record.left)].into_iter().flatten())
+    )
+}
+
+/// `losses` is missing if the cluster has not logged its actions.
+pub(super) fn result(record: &Record, losses: Option<&[Loss]>) -> String {
+    let downtime = match losses {
+        None => "The downtimes are unknown, because the nodes have no log of their actions for the whole time.".to_owned(),
+        Some([]) => "No resource was interrupted.".to_owned(),
+        Some(losses) => format!("These resources were interrupted since it began:{}", items(losses.iter().map(Loss::to_string))),
+    };
+    format!("The roll is complete on {}. {downtime}", record.done.join(", "))
+}

@@ -1,0 +1,89 @@
+//! What the commands that lead a whole cluster through several steps ask of the daemon.
+
+use pengine::cib::EditableCib;
+use pengine::{Cib, Settings};
+use pengine_control::{Change, CibChange, ClusterStatus, Failure, Request, RequestOptions, TransitionState};
+use pengine_controller::verdict::{Issue, Verdict};
+
+use super::super::socket::SocketArg;
+use super::super::{CommandError, real_now, status};
+use super::Daemon;
+use super::health::{details, verdict_over};
+use super::node_removal::daemon_at;
+
+pub(crate) use super::change::confirm;
+
+/// How often an edit is made again if somebody else has changed the configuration meanwhile. Some agents do that.
+const MOST_EDITS: usize = 10;
+
+/// The daemon of this machine.
+#[derive(Debug)]
+pub(crate) struct Steering(Daemon);
+
+/// A cluster that has nothing to do.
+#[derive(Debug)]
+pub(crate) struct Rest {
+    pub(crate) status: ClusterStatus,
+    pub(crate) verdict: Verdict,
+    pub(crate) cib: Cib,
+    pub(crate) settings: Settings,
+}
+
+impl Steering {
+    pub(crate) fn of(socket: &SocketArg) -> Self {
+        Self(daemon_at(socket))
+    }
+
+    pub(crate) fn status(&self) -> Result<ClusterStatus, CommandError> {
+        self.0.status()
+    }
+
+    pub(crate) fn cib(&self) -> Result<Cib, CommandError> {
+        Cib::parse(self.0.cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))
+    }
+
+    /// The cluster if it has nothing to do, or else what it is doing.
+    pub(crate) fn rest(&self) -> Result<Result<Rest, String>, CommandError> {
+        if let Some(work) = work(&self.status()?) {
+            return Ok(Err(work));
+        }
+        let (verdict, cib) = (verdict_over(&mut self.0.connect_with_timeout()?)?, self.cib()?);
+        // A transition may have begun since the first look.
+        let (status, settings) = (self.status()?, Settings { now: real_now(), ..Settings::default() });
+        Ok(work(&status).map_or(Ok(Rest { status, verdict, cib, settings }), Err))
+    }
+
+    /// Makes a change. Old mistakes in the configuration don't keep it from being made.
+    pub(crate) fn change(&self, change: Change) -> Result<(), CommandError> {
+        let mut options = RequestOptions::default();
+        options.lenient = true;
+        self.0.send(&Request::Change { change, dry_run: false }, &options, None).map(drop)
+    }
+
+    /// Changes the configuration, without overwriting another change.
+    pub(crate) fn edit(&self, edit: impl Fn(&mut EditableCib)) -> Result<(), CommandError> {
+        let attempt = || {
+            let (mut cib, version) = self.0.configuration()?;
+            edit(&mut cib);
+            self.change(Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: Some(version) }))
+        };
+        let is_final = |result: &Result<(), CommandError>| !result.as_ref().is_err_and(|error| error.is_stale);
+        std::iter::repeat_with(attempt).take(MOST_EDITS).find(is_final).unwrap_or_else(attempt)
+    }
+
+    /// A problem with its cause and its remedy, as an item of a list.
+    pub(crate) fn problem_text(&self, problem: &Issue) -> String {
+        format!("{}\n{}", problem.what, details(problem, self.0.named_socket.as_deref(), "      ")).trim_end().to_owned()
+    }
+}
+
+pub(crate) fn failure_text(failure: &Failure) -> String {
+    super::status::failed_operation(failure)
+}
+
+fn work(status: &ClusterStatus) -> Option<String> {
+    (status.transition.state != TransitionState::Idle).then(|| match status.transition.running.first() {
+        Some(action) => format!("the cluster is running {action}"),
+        None => "the cluster is not idle".to_owned(),
+    })
+}

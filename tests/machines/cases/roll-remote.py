@@ -1,0 +1,43 @@
+"""A roll reboots a remote node and a cluster node. `cluster stop` and `start` include the remote node."""
+
+from cases.roll import BOOT, ROLL, in_standby, refused
+
+BOTH = ["alice", "bob"]
+ON_DAVE = "ls /run/resource-agents/Dummy-worker.state"
+
+
+def steps(site):
+    site.boot(*BOTH)
+    site.boot("dave", packages=None)
+    site.follow_guide("Make a cluster", "alice")
+    site.follow_guide("Start it", *BOTH)
+    site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")
+    site.run("alice", "pengine configure primitive power stonith:fence_note params pcmk_host_list=alice,bob,dave")
+    site.run("dave", "apt-get remove --yes pacemaker pacemaker-remote pacemaker-cli-utils")
+    site.run("dave", "dpkg --install /shared/new/remote/*.deb")
+    site.run("alice", "pengine cluster add-remote dave=192.0.2.3")
+    site.run("alice", "pengine configure primitive worker ocf:heartbeat:Dummy op monitor interval=5s")
+    site.run("alice", "pengine configure location on-dave worker 100: dave")
+    site.wait_for("dave", ON_DAVE)
+
+    boots = [site.run(name, BOOT) for name in ["bob", "dave"]]
+    result = site.run("alice", f"{ROLL} --node bob --node dave --reboot -- hostname")
+    site.expect("worker: down for" in result and "(2 interruptions)" in result, result)
+    site.expect(not {site.run(name, BOOT) for name in ["bob", "dave"]} & set(boots), "not all nodes have rebooted")
+    site.run("dave", ON_DAVE)
+    # An upgrade of corosync restarts the daemon through which the roll sees the cluster.
+    site.run("alice", f"{ROLL} --node alice -- systemctl restart corosync")
+
+    refused(site, "alice", f"{ROLL} --node dave -- false", "dave is in standby")
+    site.expect("dave stays in standby" in site.run("alice", f"{ROLL} --abandon"), "no word about the standby")
+    site.run("alice", "pengine node online dave --wait")
+    site.expect(not in_standby(site), "a node is left in standby")
+
+    site.run("alice", "pengine cluster stop")
+    site.run("dave", f"! {ON_DAVE}")
+    site.machines("off", "bob")
+    refused(site, "alice", "pengine cluster start", "The cluster would fence them")
+    site.machines("up", "bob")
+    site.run("alice", "pengine cluster start")
+    site.run("dave", ON_DAVE)
+    site.expect(not site.fenced(), f"fenced: {site.fenced()}")
