@@ -10,7 +10,7 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     # Programs that are built on the oldest supported Debian also run on later ones.
     container: rust:bookworm
     steps:
@@ -22,9 +22,17 @@ jobs:
             libpam0g-dev libquorum-dev libvotequorum-dev rpm
       - run: packaging/debian/build
       - run: packaging/rpm/build --programs target/release
+      - run: packaging/static/build
+      - run: packaging/static/test
+      - name: Note the checksums of the packages
+        run: |
+          cd target
+          find debian rpm -name '*.deb' -o -name '*.rpm' | sort | xargs sha256sum >SHA256SUMS
       - uses: actions/upload-artifact@v4
         with:
           name: packages-${{ github.ref_name }}
           path: |
             target/debian
             target/rpm
+            target/static
+            target/SHA256SUMS
