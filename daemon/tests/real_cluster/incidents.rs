@@ -73,8 +73,12 @@ pub fn are_reported_once(site: &Site) {
     await_message("Resolved", &name(lost));
     assert_eq!(count("Resolved", "shop"), 0);
 
+    // A shutdown is no incident. Its message would come before the last one.
+    let leaving = lost % 3 + 1;
+    site.end(leaving, "pengined");
     patch(site, r#"<delete><primitive id="shop"/></delete>"#);
     await_message("Resolved", "shop");
+    assert_eq!(count("Incident", &name(leaving)), 0, "{:?}", fs::read_to_string(&messages));
     for subject in ["shop", &name(lost)] {
         assert_eq!([count("Incident", subject), count("Resolved", subject)], [1, 1], "{:?}", fs::read_to_string(&messages));
     }
