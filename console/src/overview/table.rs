@@ -153,6 +153,7 @@ pub(super) fn places_cell(service: &Service, board: &Board) -> Markup {
     states.sort_by_key(|(_, nodes)| nodes.len());
     html! {
         td.places {
+            @if states.is_empty() { span.soft { "not running" } }
             @for ((state, sign, pending), nodes) in &states {
                 div class=(state) {
                     span aria-hidden="true" { (sign) } (pending.unwrap_or(state)) " on "

@@ -124,8 +124,12 @@ impl<'p> Card<'p> {
         html! {
             li class=(self.condition.map_or(class, |(class, _)| class)) data-node=(self.name) {
                 strong { (self.name) }
-                @if let Some((class, word)) = self.condition { small.badge.(class) { (word) } }
-                small { (self.before.len()) " → " (self.after.len()) @if !changes.is_empty() { " (" (changes.join(", ")) ")" } }
+                span { (self.before.len()) " → " (self.after.len()) }
+                small {
+                    @if let Some((class, word)) = self.condition { span.badge.(class) { (word) } }
+                    @else if changes.is_empty() { "none in or out" }
+                    @else { (changes.join(", ")) }
+                }
             }
         }
     }

@@ -94,7 +94,7 @@ fn results(Results { verdict, idle }: &Results) -> Markup {
         p { "What happens to each resource if one of these nodes fails: " @if !is_dense { "● it stays, " } "→ it moves, ✖ it is lost." @if is_dense { " An empty place means that it stays." } }
         div.scroll {
             table.board.(if is_dense { "dense" } else { "wide" }) {
-                thead { tr { th scope="col" { "Resource" } @for column in &columns { th scope="col" { small { (column.node) } } } } }
+                thead { tr { th scope="col" { "Resource" } @for column in &columns { th scope="col" { @if is_dense { small { (column.node) } } @else { (column.node) } } } } }
                 tbody {
                     @for (service, fates) in &rows {
                         tr {

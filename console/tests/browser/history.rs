@@ -31,13 +31,13 @@ fn a_change_is_undone_with_its_plan_first() {
             practice.enter(page).await;
             page.has(&running("mail", "carol")).await;
             page.press("History").await;
-            page.follow(&undo("admin added location cli-prefer-mail")).await;
+            page.follow(&undo("admin added location mail-prefers-carol")).await;
             page.has("//h1[.='What will happen?']").await;
-            page.shows("which added location cli-prefer-mail").await;
+            page.shows("which added location mail-prefers-carol").await;
             confirm(page).await;
             page.has("//table[contains(@class, 'board')]").await;
             page.press("History").await;
-            page.has("//ol[@class='edits']/li[1][contains(., 'removed location cli-prefer-mail')]").await;
+            page.has("//ol[@class='edits']/li[1][contains(., 'removed location mail-prefers-carol')]").await;
 
             // The operator has put alice in standby, and then ended that.
             page.follow("(//ol[@class='edits']/li[contains(., 'operator')])[last()]//button").await;
@@ -97,7 +97,7 @@ fn the_timeline_shows_where_services_ran_and_leads_to_the_entries() {
             page.press("History").await;
             page.has("//div[@class='timeline']").await;
             for headline in
-                ["mail failed on bob", "bob was lost", "alice was put in standby", "admin added location cli-prefer-mail"]
+                ["mail failed on bob", "bob was lost", "alice was put in standby", "admin added location mail-prefers-carol"]
             {
                 page.follow(&format!("//ol[@class='history']//summary[strong='{headline}']")).await;
                 page.has(&format!("//details[@open][summary/strong='{headline}']//a[starts-with(@href, '/history/')]")).await;

@@ -38,7 +38,6 @@ fn pictures() {
         page.has("//h1[.='backup']").await;
         // Only practice clusters have these parameters.
         page.script("document.querySelector('form[action$=parameters]').parentElement.remove()").await;
-        page.press("More").await;
         take(page, "failed-service").await;
 
         page.open(&cluster.url("/create")).await;
@@ -89,12 +88,19 @@ fn pictures_of_a_large_cluster() {
         async |page, practice| {
             practice.enter(page).await;
             large::wait_for_start(page, MACHINES).await;
+            // While a debug build probes all these resources, it may answer too late for a page. The page then loads itself again.
+            page.complaints().await;
             page.has("//*[@id='readiness']/*[contains(@class, 'badge')]").await;
             take(page, "large-cluster").await;
 
             page.press("node02").await;
             page.press("Standby").await;
             page.has("//*[@id='rebalancing']").await;
+            // The buttons would cover a part of this section.
+            page.script(
+                "const commands = document.getElementById('commands'); commands.previousSibling.remove(); commands.remove()",
+            )
+            .await;
             take(page, "large-plan").await;
         },
     );

@@ -72,6 +72,8 @@ fn a_newcomer_breaks_the_example_and_mends_it() {
             practice.enter(page).await;
             page.shows("This is a practice cluster.").await;
             page.shows("The cluster is healthy.").await;
+            let findings = super::forms::shell_at(&practice.socket(), "pengine check 2>&1");
+            assert!(findings.contains("nothing found"), "{findings}");
             page.press("History").await;
             page.has("//ol[@class='history']/li[contains(., 'operator')]").await;
 

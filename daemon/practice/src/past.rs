@@ -2,7 +2,7 @@
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
-use pengine_control::{Change, NodeChange, Request, ResourceChange};
+use pengine_control::{Change, CibChange, NodeChange, Request, ResourceChange};
 use pengined::core::{Author, Now, RequestId, RequestSource};
 
 use crate::cluster::{PracticeCluster, PracticeError};
@@ -73,8 +73,9 @@ impl Player {
         for on in [true, false] {
             self.change("operator", Change::Node { node: "alice".to_owned(), change: NodeChange::Standby { on } });
         }
-        let change = ResourceChange::Move { node: Some("carol".to_owned()) };
-        self.change("admin", Change::Resource { resource: "mail".to_owned(), change });
+        // A move would leave a constraint that `check` warns about.
+        let xml = r#"<create parent="constraints"><rsc_location id="mail-prefers-carol" rsc="mail" node="carol" score="100"/></create>"#;
+        self.change("admin", Change::Cib(CibChange::Patch { xml: xml.to_owned(), base: None }));
     }
 
     fn cause(&mut self, incident: Incident) {
