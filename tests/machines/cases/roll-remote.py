@@ -1,6 +1,6 @@
 """A roll reboots a remote node and a cluster node. `cluster stop` and `start` include the remote node."""
 
-from cases.roll import BOOT, ROLL, in_standby, refused
+from cases.roll import BOOT, ROLL, actions, in_standby, refused
 
 BOTH = ["alice", "bob"]
 ON_DAVE = "ls /run/resource-agents/Dummy-worker.state"
@@ -37,7 +37,13 @@ def steps(site):
     site.run("dave", f"! {ON_DAVE}")
     site.machines("off", "bob")
     refused(site, "alice", "pengine cluster start", "The cluster would fence them")
+    # Both start the cluster at boot.
+    site.reboot("alice")
     site.machines("up", "bob")
+    site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")
+    starts = len(actions(site, "start"))
     site.run("alice", "pengine cluster start")
+    started = actions(site, "start")[starts:]
+    site.expect([node for resource, node in started if resource == "worker"] == ["dave"], f"started: {started}")
     site.run("dave", ON_DAVE)
     site.expect(not site.fenced(), f"fenced: {site.fenced()}")

@@ -136,6 +136,10 @@ def stop_and_start(site):
     site.run("alice", "pengine cluster stop")
     for name in ALL:
         site.run(name, "! pgrep -x 'corosync|pengined|postgres|nginx'")
+    # Two nodes have quorum long before the third one comes.
+    for name in ["alice", "bob"]:
+        site.reboot(name)
+    site.wait_for("alice", "pengine status | grep '^Idle'")
     site.run("carol", "pengine cluster start")
     wait_for_service(site)
     counts = len(actions(site, "start")) - starts, len(actions(site, "stop")) - stops

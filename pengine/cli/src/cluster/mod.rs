@@ -6,6 +6,7 @@ pub(super) mod corosync_conf;
 mod doctor;
 pub(super) mod files;
 mod handover;
+mod hold;
 mod machine;
 mod node;
 mod patience;

@@ -7,8 +7,6 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use clap::Args;
-use pengine::cib::edit::{Sets, pairs_named};
-use pengine::cib::{EditableCib, ElementRef, is_true};
 use pengine_control::{ClusterStatus, NodeStatus};
 use pengine_controller::verdict::short_list;
 use pengine_host::duration::parse_duration;
@@ -16,15 +14,11 @@ use pengine_host::duration::parse_duration;
 use super::super::CommandError;
 use super::super::live::steering::{Steering, confirm};
 use super::super::output::print_warning;
+use super::hold::{Hold, release_all};
 use super::machine::Member;
 use super::patience::{Patience, incomplete, items};
 use super::print_line;
 use super::setup::Setup;
-
-const STOP_ALL: &str = "stop-all-resources";
-/// The id of that setting if `cluster stop` has made it. `cluster start` leaves any other alone.
-const OWN_SETTING: &str = "pengine-cluster-stop";
-const OPTION_SETS: &str = "cluster_property_set";
 
 #[derive(Debug, Args)]
 pub(super) struct StopArgs {
@@ -119,6 +113,10 @@ impl StopArgs {
         if status.is_some() {
             confirm("Stop all resources and the whole cluster?", self.yes)?;
             self.stop_resources(steering)?;
+            steering.edit(|cib| {
+                Hold::Maintenance.set(cib);
+                Hold::StopAll.release(cib);
+            })?;
         }
         print_line(&format!("Stopping the cluster on {}", machines.names()))?;
         // As long as corosync runs everywhere, no node loses quorum.
@@ -131,7 +129,7 @@ impl StopArgs {
 
     fn stop_resources(&self, steering: &Steering) -> Result<(), CommandError> {
         print_line("Stopping all resources")?;
-        steering.edit(hold_resources)?;
+        steering.edit(|cib| Hold::StopAll.set(cib))?;
         let state = "The cluster still runs, and keeps its resources stopped. Run this command again to go on, or 'pengine cluster start' \
                      to start them";
         let stopped = Patience(self.timeout).rest(steering).and_then(|rest| {
@@ -175,11 +173,12 @@ impl StartArgs {
                 None => steering.rest(),
             }
         })?;
-        if setting(rest.cib.root()).is_some_and(|pair| pair.id() == Some(OWN_SETTING)) {
+        if Hold::ALL.iter().any(|hold| hold.is_own(rest.cib.root())) {
             print_line("Starting the resources")?;
-            steering.edit(release_resources)?;
-        } else if setting(rest.cib.root()).is_some_and(is_on) {
-            print_warning(format_args!("the resources stay stopped until you run 'pengine property {STOP_ALL}=false'"));
+            steering.edit(release_all)?;
+        }
+        for hold in Hold::ALL.iter().filter(|hold| hold.is_on(rest.cib.root()) && !hold.is_own(rest.cib.root())) {
+            print_warning(format_args!("no resource starts until you run 'pengine property {}=false'", hold.option()));
         }
         let problems = items(patience.rest(steering)?.verdict.problems().map(|problem| steering.problem_text(problem)));
         if problems.is_empty() {
@@ -200,53 +199,4 @@ fn refuse_unmanaged(status: &ClusterStatus) -> Result<(), CommandError> {
         "nothing was changed, because the cluster may not stop {}. End the maintenance, or let the cluster manage them again",
         short_list(unmanaged.into_iter())
     )))
-}
-
-fn setting(root: ElementRef<'_>) -> Option<ElementRef<'_>> {
-    pairs_named(root.child("configuration")?.child("crm_config")?, OPTION_SETS, STOP_ALL).next()
-}
-
-fn is_on(setting: ElementRef<'_>) -> bool {
-    setting.attr("value").is_some_and(is_true)
-}
-
-fn hold_resources(cib: &mut EditableCib) {
-    if setting(cib.root()).is_some_and(is_on) {
-        return;
-    }
-    let options = cib.section_mut("crm_config");
-    Sets::of(cib.tree_mut(), options, OPTION_SETS).set(STOP_ALL, Some("true"));
-    if let Some(pair) = setting(cib.root()).map(ElementRef::element_id) {
-        cib.tree_mut().set(pair, "id", OWN_SETTING);
-    }
-}
-
-fn release_resources(cib: &mut EditableCib) {
-    if let Some(pair) = setting(cib.root()).filter(|pair| pair.id() == Some(OWN_SETTING)).map(ElementRef::element_id) {
-        cib.tree_mut().remove(pair);
-    }
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use super::*;
-
-    /// Whether the resources are held after a stop, and after a start.
-    fn holds(pair: &str) -> [bool; 2] {
-        let set = format!("<crm_config><cluster_property_set id='options'>{pair}</cluster_property_set></crm_config>");
-        let mut cib =
-            EditableCib::parse(&format!("<cib validate-with='none'><configuration>{set}</configuration></cib>")).unwrap();
-        [hold_resources, release_resources].map(|edit| {
-            edit(&mut cib);
-            setting(cib.root()).is_some_and(is_on)
-        })
-    }
-
-    #[test]
-    fn a_start_lifts_only_the_hold_of_a_stop() {
-        assert_eq!(holds(""), [true, false]);
-        assert_eq!(holds("<nvpair id='own' name='stop-all-resources' value='false'/>"), [true, false]);
-        assert_eq!(holds("<nvpair id='own' name='stop-all-resources' value='true'/>"), [true, true]);
-    }
 }

@@ -42,9 +42,11 @@ impl Turn {
 
     /// A line for each service that users would miss.
     pub fn effect_texts(&self) -> impl Iterator<Item = String> {
-        let interruptions = self.interruptions.iter().map(|interruption| {
+        let interruptions = self.interruptions.iter().enumerate().map(|(place, interruption)| {
             let Interruption { resource, kind, .. } = interruption;
             let what = if *kind == InterruptionKind::Demoted { "switches its primary" } else { "restarts" };
+            let is_second = self.interruptions.iter().take(place).any(|earlier| earlier.resource == *resource);
+            let what = if is_second { format!("{what} again when {} is back", self.node) } else { what.to_owned() };
             format!(
                 "{resource} {what}: {}",
                 interruption.to_text().as_deref().unwrap_or("the downtime has not been measured yet")
