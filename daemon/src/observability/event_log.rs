@@ -9,7 +9,7 @@ pub fn log(happening: &Happening) {
     match happening {
         Happening::Planned { number, actions, cause } => info!(transition = number, actions, "transition planned: {cause}"),
         Happening::Ended { number, complete: true } => info!(transition = number, "transition complete"),
-        Happening::Ended { number, complete: false } => info!(transition = number, "transition ended before its time"),
+        Happening::Ended { number, complete: false } => info!(transition = number, "transition aborted"),
         Happening::Began { key, node } => debug!(operation = key, node, "{} began", subject(key, node)),
         Happening::Succeeded { key, node, took_ms } => info!(operation = key, node, took_ms, "{} succeeded", subject(key, node)),
         Happening::Failed { key, node, exit_status, reason } => {
