@@ -168,10 +168,11 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
     if let Some(unknown) = args.accept_loss.iter().find(|name| resources().all(|at| at.id() != Some(name))) {
         return Err(CommandError::new(status::USAGE, format_args!("--accept-loss: there is no resource '{unknown}'")));
     }
-    let audit = Audit::begin_with(&cib, &settings, &with_votes_of_report(args, &source)).map_err(|error| {
-        let status = if args.premises() == Premises::default() { status::UNUSABLE } else { status::USAGE };
-        CommandError::new(status, format_args!("{}: {error}", source.name()))
-    })?;
+    let audit = Audit::begin_with(&cib, &settings, &with_votes_of_report(args.premises(), args.quorum.is_some(), &source))
+        .map_err(|error| {
+            let status = if args.premises() == Premises::default() { status::UNUSABLE } else { status::USAGE };
+            CommandError::new(status, format_args!("{}: {error}", source.name()))
+        })?;
     let mut scenarios = audit.scenarios(args.depth.into());
     scenarios.retain(|scenario| args.includes(scenario));
     let reports = parallel::map(&scenarios, args.jobs, "scenarios", |scenario| audit.carry_out(scenario))?;
@@ -194,17 +195,17 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
 }
 
 /// The premises of the command line, and the votes in the corosync.conf of a report.
-fn with_votes_of_report(args: &AuditArgs, source: &Source) -> Premises {
-    let Some((path, text)) = source.report().and_then(report_files::corosync_conf) else { return args.premises() };
+pub(super) fn with_votes_of_report(given: Premises, is_quorum_given: bool, source: &Source) -> Premises {
+    let Some((path, text)) = source.report().and_then(report_files::corosync_conf) else { return given };
     let conf = match corosync_conf::Section::parse(&text) {
         Ok(conf) => conf,
         Err(error) => {
             print_warning(format_args!("the votes in {} are ignored: {error}", path.display()));
-            return args.premises();
+            return given;
         }
     };
-    let premises = conf.voters().fold(args.premises(), Premises::voter);
-    let needed = conf.nodes_for_quorum().filter(|_| args.quorum.is_none());
+    let premises = conf.voters().fold(given, Premises::voter);
+    let needed = conf.nodes_for_quorum().filter(|_| !is_quorum_given);
     needed.iter().for_each(|_| print_note(format_args!("the quorum is that of {}", path.display())));
     needed.into_iter().fold(premises, Premises::quorum)
 }

@@ -22,6 +22,7 @@ use pengine::{Cib, Rebalancing, Settings, is_of_pengined};
 use pengine_controller::verdict::{Issue, IssueKind, Verdict, short_list};
 
 use super::answer;
+use super::audit::with_votes_of_report;
 use super::input::{InputArgs, Source};
 use super::output::NewFile;
 use super::pasted::{is_lone_configuration, whole_cib};
@@ -89,7 +90,7 @@ fn page(source: &Source, text: &str, mut cib: Cib, args: &ReportArgs) -> Result<
     let sanitized = source.may_be_sanitized();
     let plain = Settings { now, sanitized, ..Settings::default() };
     let settings = Settings { keep_causes: true, ..plain.clone() };
-    let audit = (!args.no_audit).then(|| audited(&cib, &plain)).transpose()?;
+    let audit = (!args.no_audit).then(|| audited(source, &cib, &plain)).transpose()?;
     Policy::name_in(&mut cib);
     let sheets: Vec<ScoreSheet> = decide(&cib, &settings, Policy::named_in(&cib)).score_sheets().collect();
     let findings = if is_language(text) {
@@ -127,8 +128,8 @@ fn page(source: &Source, text: &str, mut cib: Cib, args: &ReportArgs) -> Result<
 }
 
 /// Tries each single failure. A cluster that can't be audited still gets its report, so the inner error is for the page.
-fn audited(cib: &Cib, settings: &Settings) -> Result<Result<audit::Verdict, String>, CommandError> {
-    let audit = match Audit::begin_with(cib, settings, &Premises::default()) {
+fn audited(source: &Source, cib: &Cib, settings: &Settings) -> Result<Result<audit::Verdict, String>, CommandError> {
+    let audit = match Audit::begin_with(cib, settings, &with_votes_of_report(Premises::default(), false, source)) {
         Ok(audit) => audit,
         Err(error) => return Ok(Err(error.to_string())),
     };
