@@ -32,6 +32,12 @@ pub(crate) fn node_path(name: &str) -> String {
     format!("/node/{}", encoded(name))
 }
 
+/// The path of a form.
+pub(crate) fn form_path(kind: &str, id: Option<&str>) -> String {
+    let path = format!("/forms/{kind}");
+    id.map_or_else(|| path.clone(), |id| path_below(&path, id))
+}
+
 /// The path for a name below another path.
 pub(crate) fn path_below(path: &str, name: &str) -> String {
     format!("{path}/{}", encoded(name))

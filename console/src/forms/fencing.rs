@@ -7,7 +7,6 @@ use pengine::fencing::FenceSetup;
 use pengine::{Cib, Settings};
 use pengine_control::{Reply, Request};
 
-use super::links::form_path;
 use super::names::{devices, node_names, resource};
 use super::options::{FENCING_ENABLED, is_on, switch};
 use crate::access::Visitor;
@@ -16,7 +15,7 @@ use crate::clock::{now, time_element};
 use crate::cluster::in_background;
 use crate::document::{editable, working_copy};
 use crate::layout::page;
-use crate::links::{FENCING, node_path, service_path};
+use crate::links::{FENCING, form_path, node_path, service_path};
 use crate::problem::Problem;
 use crate::session::{Rights, Session};
 

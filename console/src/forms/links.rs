@@ -5,14 +5,8 @@ use pengine::cib::EditableCib;
 
 use super::constraints;
 use super::names::{is_device, resource};
-use crate::links::{encoded, path_below};
+use crate::links::{encoded, form_path};
 use crate::session::{Rights, Session};
-
-/// The path of a form.
-pub(crate) fn form_path(kind: &str, id: Option<&str>) -> String {
-    let path = format!("/forms/{kind}");
-    id.map_or_else(|| path.clone(), |id| path_below(&path, id))
-}
 
 pub(crate) fn form_link(kind: &str, id: Option<&str>, text: &str) -> Markup {
     html! { a.button href=(form_path(kind, id)) { (text) } }

@@ -37,7 +37,7 @@ use pairs::Pairs;
 use values::Values;
 
 pub(crate) use fencing::ways as fencing_ways;
-pub(crate) use links::{form_link, form_path, of_service as service_links};
+pub(crate) use links::{form_link, of_service as service_links};
 pub(crate) use options::switch_fencing_on;
 pub(crate) use removal::button as removal_button;
 

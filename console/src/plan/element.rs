@@ -12,9 +12,8 @@ use pengine_controller::forecast::{kill_warnings, miss_heading, repair_warnings}
 use super::downtime::Downtime;
 use super::rows::{Kind, Row, rows, with_switches};
 use super::{Plan, large, picture, summary, warnings};
-use crate::forms::form_path;
 use crate::icons::icon;
-use crate::links::{node_path, service_path};
+use crate::links::{form_path, node_path, service_path};
 
 /// So many warnings of one kind are shown.
 pub(super) const FEW: usize = 10;

@@ -11,7 +11,7 @@ use pengine::cib::{EditableCib, ElementId, ElementRef, names_in};
 use serde::Deserialize;
 
 use super::form::{Extra, Field, Form, Mistake, Section};
-use super::links::{form_path, new_link};
+use super::links::new_link;
 use super::names::{self, name_field, new_id};
 use super::removal;
 use super::values::Values;
@@ -20,7 +20,7 @@ use crate::app::Shared;
 use crate::cluster::in_background;
 use crate::document::{editable, working_copy};
 use crate::layout::page;
-use crate::links::{CONSTRAINTS, EDIT};
+use crate::links::{CONSTRAINTS, EDIT, form_path};
 use crate::problem::Problem;
 use crate::session::{Rights, Session};
 
