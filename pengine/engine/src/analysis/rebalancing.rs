@@ -28,7 +28,6 @@ impl Rebalancing {
         }
         let mut sticky = cib.clone();
         Measure::SetDefault { name: "resource-stickiness".to_owned(), value: "1".to_owned() }.apply(&mut sticky, &cluster);
-        sticky.index_sections();
         let trial = decide(&sticky, settings, policy).run.cluster;
         let staying = trial.resources.iter().map(|(_, resource)| resource).filter(|resource| moves(resource) == Some(false));
         let resources: BTreeSet<String> = staying.map(|resource| &resource.id).filter(|id| loose.contains(id)).cloned().collect();

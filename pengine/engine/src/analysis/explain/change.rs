@@ -133,7 +133,11 @@ fn prefer(cib: &mut Cib, resource: &str, node: &str, score: Score) {
 pub(super) fn section(cib: &mut Cib, name: &str) -> ElementId {
     // A section counts wherever it is (CIB-24).
     let (root, found) = (cib.root().element_id(), cib.section(name).map(ElementRef::element_id));
-    found.unwrap_or_else(|| edit::section(cib.tree_mut(), root, name))
+    found.unwrap_or_else(|| {
+        let added = edit::section(cib.tree_mut(), root, name);
+        cib.index_sections();
+        added
+    })
 }
 
 fn elements(cib: &Cib, matches: impl Fn(ElementRef<'_>) -> bool) -> Vec<ElementId> {
