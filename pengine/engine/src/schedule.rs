@@ -192,6 +192,13 @@ impl Snapshot<'_> {
         self.run.cluster.options.fencing_enabled
     }
 
+    /// Whether the option `stop-all-resources` is on.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn stops_all_resources(&self) -> bool {
+        self.run.cluster.options.stop_all_resources
+    }
+
     /// Returns whether the cluster waits for fencing, but has no device to fence with.
     #[must_use]
     pub fn misses_fence_device(&self) -> bool {

@@ -28,6 +28,9 @@ def steps(site):
     # An upgrade of corosync restarts the daemon through which the roll sees the cluster.
     site.run("alice", f"{ROLL} --node alice -- systemctl restart corosync")
 
+    refused(site, "alice", f"{ROLL} --node bob -- pengine node online bob --force", "taken bob out of standby")
+    site.run("alice", ROLL)
+
     refused(site, "alice", f"{ROLL} --node dave -- false", "dave is in standby")
     site.expect("dave stays in standby" in site.run("alice", f"{ROLL} --abandon"), "no word about the standby")
     site.run("alice", "pengine node online dave --wait")

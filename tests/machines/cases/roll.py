@@ -105,7 +105,9 @@ def whole_roll(site):
 def failing_command(site):
     refused(site, "alice", f"{ROLL} --node carol --reboot -- sh -c 'echo oops; exit 7'", "oops", "exit status 7")
     site.expect(in_standby(site) == ["carol"], "the node with the failed command is not left in standby")
-    refused(site, "bob", f"{ROLL} --reboot", "begun on alice")
+    for command in [ROLL, f"{ROLL} --reboot"]:
+        refused(site, "bob", command, "begun on alice")
+    refused(site, "bob", "pengine node online carol", "a roll is working on carol")
     wait_for_service(site)
 
 

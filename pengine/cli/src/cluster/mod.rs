@@ -76,7 +76,7 @@ Examples:
 pub(super) struct ClusterArgs {
     #[command(subcommand)]
     command: ClusterCommand,
-    /// Only show what would be done; `join` still reads the configuration from the other node
+    /// Only show what would be done; other nodes are read, but nothing is changed
     #[arg(long, global = true)]
     dry_run: bool,
     /// The folder of corosync's configuration, on all nodes

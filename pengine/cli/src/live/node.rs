@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand, ValueEnum};
 use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, Reply, Request, exit_status};
+use pengine_controller::verdict::{Issue, IssueKind};
 use serde_json::json;
 
 use super::super::CommandError;
 use super::change::{ChangeArgs, unused_force};
+use super::health::verdict_over;
 use super::pair::pairs;
 use super::{CommonArgs, Daemon, fence, selection, status_over, unexpected_reply};
 
@@ -212,8 +214,21 @@ impl NodeArgs {
             }
             NodeCommand::Attribute(command) => return command.run(daemon),
         };
+        if node_change == (NodeChange::Standby { on: false }) && !change.is_forced() {
+            refuse_rolled_node(daemon, node)?;
+        }
         change.make(daemon, Change::Node { node: node.clone(), change: node_change })
     }
+}
+
+/// Resources would start there while its packages are being replaced, or just before it reboots.
+fn refuse_rolled_node(daemon: &Daemon, name: &str) -> Result<(), CommandError> {
+    let verdict = verdict_over(&mut daemon.connect_with_timeout()?)?;
+    let is_meant = |issue: &&Issue| matches!(&issue.what, IssueKind::Rolling { node, .. } if node.eq_ignore_ascii_case(name));
+    verdict.notes().find(is_meant).map_or(Ok(()), |roll| {
+        let problem = format_args!("nothing was changed, because {}. To end the standby anyway, add --force", roll.what);
+        Err(CommandError::new(exit_status::FAILED, problem))
+    })
 }
 
 impl AttributeCommand {

@@ -164,6 +164,13 @@ pub enum IssueKind {
     },
     /// The first probes have not ended.
     Probing,
+    /// The option `stop-all-resources` is on.
+    AllStopped,
+    /// A roll that runs on `origin` works on a node, or has stopped there.
+    Rolling {
+        node: String,
+        origin: String,
+    },
     ClusterMaintenance,
     NodeMaintenance {
         node: String,
@@ -296,6 +303,7 @@ impl Issue {
             | Kind::UnconnectedRemote { node }
             | Kind::UnsavedConfiguration { node, .. }
             | Kind::ConfigurationSetAside { node, .. }
+            | Kind::Rolling { node, .. }
             | Kind::CannotLeave { node }
             | Kind::FailedAlert { node, .. }
             | Kind::NodeMaintenance { node }
@@ -312,6 +320,7 @@ impl Issue {
             | Kind::DisabledFenceDevices { .. }
             | Kind::UselessWatchdogs(_)
             | Kind::Probing
+            | Kind::AllStopped
             | Kind::ClusterMaintenance
             | Kind::FencingDisabled => "",
         }

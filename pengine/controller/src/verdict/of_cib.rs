@@ -40,6 +40,7 @@ impl Verdict {
         let reading = Reading::of(&mut snapshot);
         let (status, misses_device, unconnected) =
             (&reading.status, snapshot.misses_fence_device(), &snapshot.unconnected_remotes());
+        let stops_all = snapshot.stops_all_resources();
         let Assessment { mut shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, starting, .. } =
             Assessment::of_snapshot(snapshot, circumstances);
 
@@ -68,6 +69,7 @@ impl Verdict {
         issues.extend(replicas::may_need_repair(cib, settings, &issues));
         issues.extend(unmanaged(status));
         issues.extend(super::set_aside::notes(cib));
+        issues.extend(super::pauses::notes(cib, stops_all));
         let ticket_note = |resource| Issue::note(IssueKind::MissingTicket { resource }, Remedy::ShowTickets);
         issues.extend(without_ticket.into_iter().map(ticket_note));
         issues.extend(absent_remotes::issues(cib, &issues));

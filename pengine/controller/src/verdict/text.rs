@@ -184,6 +184,10 @@ impl fmt::Display for IssueKind {
             }
             Self::UnheededOption { name, instead } => format!("the option {name} has no effect: {instead}"),
             Self::Probing => "the cluster is still probing, so a resource that is shown as stopped may be running".to_owned(),
+            Self::AllStopped => "stop-all-resources is on, so the cluster keeps all resources stopped".to_owned(),
+            Self::Rolling { node, origin } => {
+                format!("a roll is working on {node}, or has stopped there; 'pengine cluster roll' on {origin} continues it")
+            }
             Self::ClusterMaintenance => {
                 "the cluster is in maintenance, so it doesn't start, stop or recover any resource".to_owned()
             }

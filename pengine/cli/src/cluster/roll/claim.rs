@@ -1,25 +1,15 @@
 //! Marks the node that a roll works on. The mark is in the configuration, so that a second roll on another machine sees it.
 
 use pengine::Cib;
-use pengine::cib::ElementRef;
-use pengine::cib::edit::pairs_named;
 use pengine_control::{Change, Lifetime, NodeChange};
+use pengine_controller::verdict::{ROLL, rolled_nodes};
 
 use super::super::patience::incomplete;
 use crate::CommandError;
 use crate::live::steering::Steering;
 
-/// The node attribute. Its value is the node on which the roll runs.
-const ATTRIBUTE: &str = "pengine-roll";
-
-/// The marked nodes, each with the node of its roll.
-pub(super) fn all(cib: &Cib) -> impl Iterator<Item = (&str, &str)> {
-    let nodes = cib.section("nodes").into_iter().flat_map(ElementRef::children);
-    nodes.filter_map(|node| node.attr("uname").zip(pairs_named(node, "instance_attributes", ATTRIBUTE).next()?.attr("value")))
-}
-
 pub(super) fn refuse_others(cib: &Cib, here: &str) -> Result<(), CommandError> {
-    let Some((node, origin)) = all(cib).find(|&(_, origin)| origin != here) else { return Ok(()) };
+    let Some((node, origin)) = rolled_nodes(cib).find(|&(_, origin)| origin != here) else { return Ok(()) };
     Err(incomplete(format_args!(
         "a roll that was begun on {origin} is working on {node}, or has stopped there. Continue it on {origin}, or give it up with \
          'pengine cluster roll --abandon'"
@@ -34,7 +24,6 @@ pub(super) fn take(steering: &Steering, node: &str, here: &str) -> Result<(), Co
 }
 
 pub(super) fn set(steering: &Steering, node: &str, origin: Option<&str>) -> Result<(), CommandError> {
-    let change =
-        NodeChange::Attribute { name: ATTRIBUTE.to_owned(), value: origin.map(str::to_owned), lifetime: Lifetime::Forever };
+    let change = NodeChange::Attribute { name: ROLL.to_owned(), value: origin.map(str::to_owned), lifetime: Lifetime::Forever };
     steering.change(Change::Node { node: node.to_owned(), change })
 }

@@ -18,6 +18,7 @@ use std::time::Duration;
 use clap::Args;
 use pengine::cib::ElementRef;
 use pengine::cib::edit::is_resource;
+use pengine_controller::verdict::rolled_nodes;
 use pengine_host::duration::parse_duration;
 
 use self::progress::Roll;
@@ -98,6 +99,7 @@ impl RollArgs {
         let record = match (Record::read()?, task) {
             (Some(record @ Record { report: None, .. }), task) => self.continued(site, record, task)?,
             (Some(record), task) if task.as_ref().is_none_or(|task| self.misses_result(&record, task)) && lock.is_some() => {
+                claim::refuse_others(&site.steering.cib()?, site.here())?;
                 return show_result(record, lock.as_ref(), task.is_some());
             }
             (_, Some(task)) => self.begin(site, task)?,
@@ -205,7 +207,7 @@ fn show_result(mut record: Record, lock: Option<&Lock>, was_repeated: bool) -> R
 /// Without the lock, it only says what it would do.
 fn abandon(site: &Site<'_>, lock: Option<&Lock>) -> Result<(), CommandError> {
     let (cib, nodes) = (site.steering.cib()?, site.steering.status()?.nodes);
-    let claimed: Vec<&str> = claim::all(&cib).map(|(node, _)| node).collect();
+    let claimed: Vec<&str> = rolled_nodes(&cib).map(|(node, _)| node).collect();
     if claimed.is_empty() && Record::read().is_ok_and(|record| record.is_none_or(|record| record.report.is_some())) {
         return print_line("Nothing to do: there is no unfinished roll");
     }

@@ -130,10 +130,10 @@ impl Site<'_> {
     /// Fails unless the cluster is healthy, and can do without each of these nodes in its turn.
     pub(super) fn check(&self, rest: &Rest, targets: &[Target], turns: &[Turn], leniency: &Leniency) -> Result<(), CommandError> {
         let survey = leniency.survey(rest);
-        let problems = rest
-            .verdict
-            .problems()
-            .filter(|problem| !leniency.ignores_problems && !survey.is_dispensable(base_name(problem.subject())));
+        let is_accepted =
+            |name: &str| survey.is_dispensable(name) || leniency.accepted_losses.iter().any(|accepted| accepted == name);
+        let problems =
+            rest.verdict.problems().filter(|problem| !leniency.ignores_problems && !is_accepted(base_name(problem.subject())));
         let problems = items(problems.map(|problem| self.steering.problem_text(problem)));
         let absences = items(targets.iter().filter_map(|target| absence(target, rest)));
         let obstacles = items(turns.iter().flat_map(Turn::obstacle_texts));

@@ -133,18 +133,32 @@ impl Visitor<'_> {
     fn follow_command(&self, attempt: &str, note: Note<'_>) -> Result<Phase, CommandError> {
         let name = &self.target.name;
         let problem = match self.attempt(attempt).follow(self.site.patience)? {
-            End::Exited(0) => return Ok(if self.task.reboots { Phase::Reboot } else { Phase::Rejoin }),
+            End::Exited(0) => return self.after_command(note),
             End::NeverStarted => return Ok(Phase::Drain),
             End::Exited(status) => format!("the command has failed on {name} with exit status {status}"),
-            End::Lost => format!("the command was killed on {name}, or the machine has rebooted"),
+            End::Lost => {
+                format!("the command was killed on {name}, or the machine has rebooted; a command must leave that to --reboot")
+            }
         };
         note(&Phase::Drain)?;
         Err(incomplete(format_args!("{problem}. Its output is in {FOLDER}/output there")))
     }
 
+    fn after_command(&self, note: Note<'_>) -> Result<Phase, CommandError> {
+        let next = if self.task.reboots { Phase::Reboot } else { Phase::Rejoin };
+        note(&next)?;
+        self.start_own_daemon()?;
+        if self.target.is_in_standby(&self.site.patience.wait(|| self.site.steering.cib().map(Ok))?) {
+            return Ok(next);
+        }
+        let name = &self.target.name;
+        Err(incomplete(format_args!(
+            "the command has succeeded, but somebody has taken {name} out of standby meanwhile. Check the resources that have started there"
+        )))
+    }
+
     fn reboot(&self, watch: &Watch<'_>, note: Note<'_>) -> Result<Phase, CommandError> {
         let machine = self.target.machine();
-        self.start_own_daemon()?;
         // The command may have taken long.
         self.drain(watch)?;
         self.target.quorum_obstacle(&Setup::of(machine)?).map_or(Ok(()), |obstacle| Err(incomplete(obstacle)))?;

@@ -1,0 +1,43 @@
+//! Work on a cluster that somebody has begun, and that is easy to overlook.
+
+use pengine::Cib;
+use pengine::cib::ElementRef;
+use pengine::cib::edit::pairs_named;
+
+use super::{Issue, IssueKind, Remedy};
+
+/// The permanent attribute of the node that `pengine cluster roll` works on. Its value is the node on which the roll runs.
+pub const ROLL: &str = "pengine-roll";
+
+/// The nodes that have this attribute, each with the node of its roll.
+pub fn rolled_nodes(cib: &Cib) -> impl Iterator<Item = (&str, &str)> {
+    let nodes = cib.section("nodes").into_iter().flat_map(ElementRef::children);
+    nodes.filter_map(|node| node.attr("uname").zip(pairs_named(node, "instance_attributes", ROLL).next()?.attr("value")))
+}
+
+pub(super) fn notes(cib: &Cib, stops_all: bool) -> impl Iterator<Item = Issue> {
+    let start = || Remedy::SetOption { name: "stop-all-resources".to_owned(), value: false };
+    let all_stopped = stops_all.then(|| Issue::note(IssueKind::AllStopped, start()));
+    let roll =
+        |(node, origin): (&str, &str)| Issue::note(IssueKind::Rolling { node: node.to_owned(), origin: origin.to_owned() }, None);
+    all_stopped.into_iter().chain(rolled_nodes(cib).map(roll))
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use pengine::Settings;
+    use pengine::crm_language::parse;
+    use pengine::wanted::Circumstances;
+
+    use super::super::Verdict;
+    use super::*;
+
+    #[test]
+    fn a_stop_of_all_resources_and_a_roll_are_noted() {
+        let (cib, _) = parse("node a\nnode b attributes pengine-roll=a\nproperty stop-all-resources=true\n").unwrap();
+        let verdict = Verdict::of(&Cib::parse(cib.to_xml()).unwrap(), &Settings::default(), Circumstances::default());
+        let notes: Vec<&IssueKind> = verdict.notes().map(|note| &note.what).collect();
+        assert_eq!(notes, [&IssueKind::AllStopped, &IssueKind::Rolling { node: "b".to_owned(), origin: "a".to_owned() }]);
+    }
+}
