@@ -89,8 +89,14 @@ def whole_roll(site):
     """It runs on a replica, which is the worst case: that node has to come last."""
     boots, promotions = [site.run(name, BOOT) for name in ALL], len(actions(site, "promote"))
     site.run("bob", f"{ROLL} --dry-run --reboot")
-    print(site.attempt("bob", f"{ROLL} --reboot -- {PATCH}").stdout, flush=True)
-    site.wait_for("bob", f"[ $({BOOT}) != {boots[1]} ] && journalctl --unit pengine-roll | grep 'is complete'", 300)
+    # A command that was entered from outside can keep a container from rebooting, so none runs there meanwhile.
+    site.write("roll", f"{ROLL} --reboot -- {PATCH} >/shared/roll.log 2>&1")
+    site.run("bob", "systemd-run sh /shared/roll")
+    ends = ("rebooting this machine", "error:")
+    site.wait(lambda: any(end in line for line in lines(site, "roll.log") for end in ends), "the roll hangs", 400)
+    print("\n".join(lines(site, "roll.log")), flush=True)
+    site.wait_for("alice", "! pengine status | grep 'a roll is working'", 200)
+    site.wait_for("bob", "journalctl --unit pengine-roll | grep 'is complete'")
     result = site.run("bob", f"sleep 1; {ROLL} --reboot -- {PATCH}")
     site.expect("No new roll" in result and "db: not promoted for" in result and "server: down for" in result, result)
     site.expect(sorted(lines(site, "patched")) == ALL, f"patched: {lines(site, 'patched')}")
