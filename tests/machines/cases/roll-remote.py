@@ -49,4 +49,14 @@ def steps(site):
     started = actions(site, "start")[starts:]
     site.expect([node for resource, node in started if resource == "worker"] == ["dave"], f"started: {started}")
     site.run("dave", ON_DAVE)
+
+    # Somebody ends the maintenance of a stop by hand, and later begins another one.
+    site.run("alice", "pengine cluster stop")
+    for name in BOTH:
+        site.run(name, "systemctl start corosync pengined")
+    site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")
+    site.run("alice", "pengine property maintenance-mode=false --wait")
+    site.wait_for("dave", ON_DAVE)
+    site.run("alice", "pengine property maintenance-mode=true --wait; pengine cluster start")
+    site.run("alice", "pengine status | grep 'the cluster is in maintenance'")
     site.expect(not site.fenced(), f"fenced: {site.fenced()}")

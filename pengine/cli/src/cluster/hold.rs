@@ -28,7 +28,13 @@ impl Hold {
         self.pair(root).and_then(|pair| pair.attr("value")).is_some_and(is_true)
     }
 
-    pub(super) fn is_own(self, root: ElementRef<'_>) -> bool {
+    /// Whether `cluster start` may lift it. The id stays if somebody switches the option off and on again by hand, but a stop never leaves
+    /// a maintenance over active resources.
+    pub(super) fn is_left_by_stop(self, root: ElementRef<'_>, has_active_resources: bool) -> bool {
+        self.is_own(root) && !(self == Self::Maintenance && has_active_resources)
+    }
+
+    fn is_own(self, root: ElementRef<'_>) -> bool {
         self.pair(root).is_some_and(|pair| pair.id() == Some(&self.own_id()))
     }
 
@@ -58,12 +64,6 @@ impl Hold {
     }
 }
 
-pub(super) fn release_all(cib: &mut EditableCib) {
-    for hold in Hold::ALL {
-        hold.release(cib);
-    }
-}
-
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
@@ -76,7 +76,7 @@ mod tests {
             EditableCib::parse(&format!("<cib validate-with='none'><configuration>{set}</configuration></cib>")).unwrap();
         Hold::Maintenance.set(&mut cib);
         let stopped = Hold::Maintenance.is_on(cib.root());
-        release_all(&mut cib);
+        Hold::Maintenance.release(&mut cib);
         [stopped, Hold::Maintenance.is_on(cib.root())]
     }
 

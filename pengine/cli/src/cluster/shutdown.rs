@@ -14,7 +14,7 @@ use pengine_host::duration::parse_duration;
 use super::super::CommandError;
 use super::super::live::steering::{Steering, confirm};
 use super::super::output::print_warning;
-use super::hold::{Hold, release_all};
+use super::hold::Hold;
 use super::machine::Member;
 use super::patience::{Patience, incomplete, items};
 use super::print_line;
@@ -173,11 +173,14 @@ impl StartArgs {
                 None => steering.rest(),
             }
         })?;
-        if Hold::ALL.iter().any(|hold| hold.is_own(rest.cib.root())) {
+        let has_active = rest.status.resources.iter().any(|instance| instance.node.is_some());
+        let (own, others): (Vec<Hold>, Vec<Hold>) =
+            Hold::ALL.into_iter().partition(|hold| hold.is_left_by_stop(rest.cib.root(), has_active));
+        if !own.is_empty() {
             print_line("Starting the resources")?;
-            steering.edit(release_all)?;
+            steering.edit(|cib| own.iter().for_each(|hold| hold.release(cib)))?;
         }
-        for hold in Hold::ALL.iter().filter(|hold| hold.is_on(rest.cib.root()) && !hold.is_own(rest.cib.root())) {
+        for hold in others.iter().filter(|hold| hold.is_on(rest.cib.root())) {
             print_warning(format_args!("no resource starts until you run 'pengine property {}=false'", hold.option()));
         }
         let problems = items(patience.rest(steering)?.verdict.problems().map(|problem| steering.problem_text(problem)));
