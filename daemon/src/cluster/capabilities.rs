@@ -1,6 +1,7 @@
 //! What the nodes of a term can do. This is the only place that knows what each version of the protocol has brought.
 
 use pengine_control::{Change, NodeChange};
+use serde::{Deserialize, Serialize};
 
 use super::OLDEST_PROTOCOL;
 use super::wire::WITH_REMOTES;
@@ -9,6 +10,16 @@ use crate::core::{Ask, Call, Document, FencingChange, SharedChange, has_remote_s
 /// The version of the protocol that has brought access control lists.
 const ACLS: u32 = 3;
 
+/// What the nodes of a release can do, where the version of the protocol doesn't tell. Later releases have higher numbers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Serialize, Deserialize)]
+pub(super) struct Release(u32);
+
+impl Release {
+    pub(super) const V0_1_2: Self = Self(2);
+    const V0_1_3: Self = Self(3);
+    pub(super) const OURS: Self = Self::V0_1_3;
+}
+
 /// What the nodes of a term can do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Capabilities {
@@ -16,19 +27,19 @@ pub(super) struct Capabilities {
     protocol: u32,
     /// The coordinator has at least version 5, and keeps the state that all nodes have. Older members ignore what it sends for that.
     has_shared_state: bool,
-    /// A node is older than release 0.1.2, which has the same version of the protocol as 0.1.1.
-    has_older_release: bool,
+    /// The oldest release among them.
+    release: Release,
 }
 
 impl Default for Capabilities {
     fn default() -> Self {
-        Self::new(OLDEST_PROTOCOL, false, true)
+        Self::new(OLDEST_PROTOCOL, false, Release::default())
     }
 }
 
 impl Capabilities {
-    pub(super) fn new(protocol: u32, has_shared_state: bool, has_older_release: bool) -> Self {
-        Self { protocol, has_shared_state, has_older_release }
+    pub(super) fn new(protocol: u32, has_shared_state: bool, release: Release) -> Self {
+        Self { protocol, has_shared_state, release }
     }
 
     pub(super) fn has_shared_state(self) -> bool {
@@ -58,7 +69,7 @@ impl Capabilities {
 
     /// Whether each node sends a message as soon as it has begun a term.
     pub(super) fn announces_terms(self) -> bool {
-        !self.has_older_release
+        self.release >= Release::V0_1_2
     }
 
     /// Whether all nodes can run remote nodes.
@@ -76,7 +87,7 @@ impl Capabilities {
     pub(super) fn can_share(self, change: &SharedChange) -> bool {
         match change {
             SharedChange::Removals(_) | SharedChange::Restart { .. } => self.protocol >= 6,
-            SharedChange::Fencing(FencingChange::WatchdogExpired(_)) => !self.has_older_release,
+            SharedChange::Fencing(FencingChange::WatchdogExpired(_)) => self.release >= Release::V0_1_2,
             _ => true,
         }
     }

@@ -6,7 +6,7 @@ use pengine::CibError;
 use pengine_control::Happening;
 
 use super::agreement::{incompatible, outdated};
-use super::capabilities::Capabilities;
+use super::capabilities::{Capabilities, Release};
 use super::lineage::{self, Claim};
 use super::resumption::{Inheritance, tickets_after_crash};
 use super::supplement::{Envelope, JoinDetails, Supplement};
@@ -38,8 +38,8 @@ impl Joining {
         self.details.get(&id)?.claim.as_ref()
     }
 
-    fn has_older_release(&self) -> bool {
-        self.joins.keys().any(|&id| self.inheritance_of(id).is_none())
+    fn oldest_release(&self) -> Release {
+        self.joins.keys().map(|id| self.details.get(id).map(JoinDetails::release).unwrap_or_default()).min().unwrap_or_default()
     }
 
     /// Whether the partition of one node has fenced another node, which has not been online there since.
@@ -57,7 +57,7 @@ impl Joining {
         let is_stale = |&id: &NodeId| !has_quorum(id) && self.joins.keys().any(|&other| overrules(other, id));
         let stale: BTreeSet<NodeId> = self.joins.keys().copied().filter(is_stale).collect();
         // All nodes must derive the same term.
-        if !self.has_older_release() {
+        if self.oldest_release() >= Release::V0_1_2 {
             self.joins.iter_mut().filter(|(id, _)| stale.contains(id)).for_each(|(_, join)| join.state_term = None);
         }
     }
@@ -83,7 +83,7 @@ impl Joining {
     }
 
     fn capabilities(&self, agreement: &Agreement) -> Capabilities {
-        Capabilities::new(agreement.protocol, self.details.contains_key(&agreement.term.coordinator), self.has_older_release())
+        Capabilities::new(agreement.protocol, self.details.contains_key(&agreement.term.coordinator), self.oldest_release())
     }
 
     fn inheritance_of(&self, id: NodeId) -> Option<&Inheritance> {
@@ -230,6 +230,7 @@ impl ClusterNode {
             claim: Some(self.replica.claim(&self.node_list)),
             boot: self.boot.clone(),
             inheritance: Some(self.inheritance()),
+            release: Some(Release::OURS),
         };
         self.outgoing = Envelope::default();
         self.outgoing.supplement(Supplement::Join(Box::new(details)));

@@ -8,6 +8,7 @@ use serde::de::Error as _;
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
+use super::capabilities::Release;
 use super::lineage::Claim;
 use super::resumption::Inheritance;
 use super::{Message, NodeId, Term};
@@ -48,6 +49,14 @@ pub(super) struct JoinDetails {
     pub(super) boot: Option<String>,
     /// Nodes before version 0.1.2 send none, and ignore those of others.
     pub(super) inheritance: Option<Inheritance>,
+    /// Nodes before version 0.1.3 send none.
+    pub(super) release: Option<Release>,
+}
+
+impl JoinDetails {
+    pub(super) fn release(&self) -> Release {
+        self.release.or_else(|| self.inheritance.as_ref().map(|_| Release::V0_1_2)).unwrap_or_default()
+    }
 }
 
 /// The node that reads a batch.
