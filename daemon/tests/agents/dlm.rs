@@ -34,8 +34,11 @@ fn the_lock_manager_needs_fencing_and_never_leaves_lockspaces_behind() {
         namespace.run(&format!("echo '{configuration}' >/etc/dlm/dlm.conf")).unwrap();
         assert!(agent("start").contains(refusal), "{configuration}");
     }
-    let allowed = format!("OCF_RESKEY_allow_stonith_disabled=true PATH={programs}:$PATH {AGENT} start");
-    assert_eq!((namespace.run(&allowed).unwrap(), agent("stop")), (String::new(), "0\n".to_owned()));
+    for name in ["allow_fencing_disabled", "allow_stonith_disabled"] {
+        assert!(agent("meta-data").contains(&format!(r#"<parameter name="{name}">"#)), "{name}");
+        let allowed = format!("OCF_RESKEY_{name}=true PATH={programs}:$PATH {AGENT} start");
+        assert_eq!((namespace.run(&allowed).unwrap(), agent("stop")), (String::new(), "0\n".to_owned()));
+    }
     stand_in("crm_attribute", "exit 105");
     let life = ["monitor", "start", "monitor", "stop", "monitor"].map(agent);
     assert_eq!(life, ["7\n", "0\n", "0\n", "0\n", "7\n"]);
