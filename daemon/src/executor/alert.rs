@@ -1,7 +1,6 @@
 //! Calls alert agents. The cluster never waits for them.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ffi::OsString;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -18,6 +17,7 @@ use tracing::warn;
 
 use super::ExecutorSettings;
 use super::call_limits::CallLimits;
+use super::environment::{self, Environment};
 use super::process::{Program, ProgramResult};
 use crate::alerts::Alert;
 use crate::core::{CallEnd, FAILED_ALERT};
@@ -39,7 +39,7 @@ const MAX_LOGGED: usize = 1_000;
 /// Runs alert agents.
 #[derive(Debug)]
 pub struct AlertRunner {
-    common: BTreeMap<String, OsString>,
+    common: Environment,
     grace: Duration,
     user: Option<User>,
     /// By alert and recipient, so that an agent that hangs delays no other one.
@@ -87,18 +87,11 @@ impl Failures {
 }
 
 impl AlertRunner {
-    /// Alert agents have the same search path as other agents, and find the daemon's tools.
+    /// Alert agents have the same search path and proxies as other agents, and find the daemon's tools.
     #[must_use]
     pub fn new(settings: &ExecutorSettings) -> Self {
         let user = geteuid().is_root().then(unprivileged);
-        let home = user.as_ref().map_or_else(|| settings.home.clone(), |user| user.home.clone());
-        let mut common = BTreeMap::from([
-            ("PATH".to_owned(), settings.path()),
-            ("HOME".to_owned(), home.into()),
-            ("LANG".to_owned(), "C".into()),
-            (pengine_control::SOCKET_VARIABLE.to_owned(), settings.socket.clone().into()),
-        ]);
-        common.extend(settings.tools.clone().map(|tools| ("HA_SBIN_DIR".to_owned(), tools.into())));
+        let common = environment::of_alerts(settings, user.as_ref().map_or(&settings.home, |user| &user.home));
         Self { common, grace: settings.grace, user, queues: BTreeMap::new(), sequence: 0, failures: None }
     }
 

@@ -46,14 +46,46 @@ const NOT_INHERITED: [&str; 19] = [
     "CIB_shadow",
 ];
 
+/// The variables that name the trusted authorities, which a proxy that inspects TLS needs.
+const TRUSTED_CERTIFICATES: [&str; 4] = ["SSL_CERT_FILE", "SSL_CERT_DIR", "CURL_CA_BUNDLE", "REQUESTS_CA_BUNDLE"];
+
 fn is_inherited(name: &str) -> bool {
     !NOT_INHERITED.iter().any(|&other| if other.ends_with('_') { name.starts_with(other) } else { name == other })
 }
 
+/// What an alert agent needs to reach its recipient. It runs as another user, so it gets no credentials of the other agents.
+fn is_for_alerts(name: &str) -> bool {
+    name.to_ascii_lowercase().ends_with("_proxy") || TRUSTED_CERTIFICATES.contains(&name)
+}
+
+fn own_variables(is_wanted: fn(&str) -> bool) -> Environment {
+    let own = std::env::vars_os().filter_map(|(name, value)| Some((name.into_string().ok()?, value)));
+    own.filter(|(name, _)| is_wanted(name)).collect()
+}
+
+fn set_home(environment: &mut Environment, home: &Path) {
+    environment.remove("HOME");
+    if !home.as_os_str().is_empty() {
+        environment.insert("HOME".to_owned(), home.into());
+    }
+}
+
+/// What all alert agents get.
+pub(super) fn of_alerts(settings: &ExecutorSettings, home: &Path) -> Environment {
+    let mut environment = own_variables(is_for_alerts);
+    environment.extend([
+        ("PATH".to_owned(), settings.path()),
+        ("LANG".to_owned(), "C".into()),
+        (pengine_control::SOCKET_VARIABLE.to_owned(), settings.socket.clone().into()),
+    ]);
+    set_home(&mut environment, home);
+    environment.extend(settings.tools.clone().map(|tools| ("HA_SBIN_DIR".to_owned(), tools.into())));
+    environment
+}
+
 /// The environment for one run of any agent. It has the daemon's own variables, such as proxies (EXEC-21).
 pub(super) fn basic(settings: &ExecutorSettings) -> Environment {
-    let own = std::env::vars_os().filter_map(|(name, value)| Some((name.into_string().ok()?, value)));
-    let mut environment: Environment = own.filter(|(name, _)| is_inherited(name)).collect();
+    let mut environment = own_variables(is_inherited);
     for name in ["HA_DEBUG", "HA_debug"] {
         let value = environment.entry(name.to_owned()).or_insert_with(|| "0".into());
         if settings.debug {
@@ -62,7 +94,6 @@ pub(super) fn basic(settings: &ExecutorSettings) -> Environment {
     }
     environment.extend([
         ("PATH".to_owned(), settings.path()),
-        ("HOME".to_owned(), settings.home.clone().into()),
         ("LANG".to_owned(), "C".into()),
         ("LC_ALL".to_owned(), "C".into()),
         (pengine_control::SOCKET_VARIABLE.to_owned(), settings.socket.clone().into()),
@@ -71,6 +102,7 @@ pub(super) fn basic(settings: &ExecutorSettings) -> Environment {
         // This must be empty, not missing. Without it some agents use the system's log.
         ("HA_LOGFACILITY".to_owned(), OsString::new()),
     ]);
+    set_home(&mut environment, &settings.home);
     if let Some(tools) = &settings.tools {
         // Debian's agents call tools as $HA_SBIN_DIR/crm_attribute.
         environment.insert("HA_SBIN_DIR".to_owned(), tools.into());

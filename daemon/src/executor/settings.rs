@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf, absolute};
 use std::time::Duration;
 
 use pengine_host::agents::{self, AgentFolders};
-use pengine_host::users::User;
 use rustix::process::geteuid;
 
 use crate::core::Agent;
@@ -34,7 +33,7 @@ pub struct ExecutorSettings {
     pub private: bool,
     /// The daemon's socket, for the tools.
     pub socket: PathBuf,
-    /// The home directory of agents.
+    /// The `HOME` of agents. If it is empty, they get none.
     pub home: PathBuf,
     /// The address of the bus that systemd is on. None for the system's bus.
     pub bus: Option<String>,
@@ -63,7 +62,9 @@ impl ExecutorSettings {
             state,
             private: !geteuid().is_root(),
             socket,
-            home: home(),
+            // Systemd sets none, so agents have none under Pacemaker. A service that only changes its user id would keep root's, and
+            // libpq drops TLS without a word if it may not look for a certificate there.
+            home: std::env::var_os("HOME").unwrap_or_default().into(),
             bus: None,
             unit_additions: PathBuf::from("/run/systemd/system"),
             secrets: PathBuf::from(pengine_host::agents::SECRETS_FOLDER),
@@ -114,13 +115,6 @@ fn search_path(usual: Vec<PathBuf>) -> Vec<PathBuf> {
     let missing: Vec<PathBuf> = usual.into_iter().filter(|folder| !folders.contains(folder)).collect();
     folders.extend(missing);
     folders
-}
-
-/// The home directory of the user that this process runs as.
-fn home() -> PathBuf {
-    let said = std::env::var_os("HOME").map(PathBuf::from);
-    let known = || User::with_id(geteuid().as_raw()).map(|user| user.home);
-    said.or_else(known).unwrap_or_else(|| PathBuf::from("/"))
 }
 
 #[cfg(test)]

@@ -7,7 +7,7 @@ use std::process::Command;
 use pengine_testing::namespace::Namespace;
 use pengine_testing::needs;
 
-use crate::support::{Home, PROGRAM, cib_of};
+use crate::support::{Home, PROGRAM, cib_of, wait_for};
 
 /// An agent that writes down its surroundings when it starts.
 const AGENT: &str = r#"#!/bin/sh
@@ -42,6 +42,31 @@ fn agents_inherit_proxies_and_paths() {
     assert_eq!(["https_proxy", "LANG"].map(value), [Some("http://proxy.example"), Some("C")]);
     assert_eq!(["LC_TIME", "NOTIFY_SOCKET", "OCF_RESKEY_ip"].map(value), [None; 3]);
     assert!(value("PATH").unwrap().contains("/tools:/opt/cloud:"), "{seen}");
+}
+
+/// EXEC-21: systemd gives the daemon no `HOME`, and the daemon invents none.
+#[test]
+fn agents_have_a_home_only_if_the_daemon_has_one() {
+    for (launcher, expected) in [(r#"unset HOME; exec "$@""#, None), (r#"HOME=/srv/cloud exec "$@""#, Some("/srv/cloud"))] {
+        assert_eq!(surroundings(launcher).lines().find_map(|line| line.strip_prefix("HOME=")), expected);
+    }
+}
+
+/// EXEC-21: alert agents run as another user, and inherit only what they need to reach their recipients.
+#[test]
+fn alert_agents_inherit_proxies_but_no_credentials() {
+    let folder = tempfile::tempdir().unwrap();
+    let (agent, notes) = (folder.path().join("alert"), folder.path().join("notes"));
+    fs::write(&agent, format!("#!/bin/sh\nenv >{0}.$$; mv {0}.$$ {0}\n", notes.display())).unwrap();
+    for path in [folder.path(), &agent] {
+        fs::set_permissions(path, fs::Permissions::from_mode(0o777)).unwrap();
+    }
+    let alerts = format!(r#"<constraints/><alerts><alert id="note" path="{}"/></alerts>"#, agent.display());
+    let home = Home::new(&cib_of(&["web"]).replace("<constraints/>", &alerts));
+    let variables = [("https_proxy", "http://proxy.example"), ("NO_PROXY", "oak"), ("AWS_SECRET_ACCESS_KEY", "key")];
+    let _daemon = home.start_with(&[], &variables);
+    let seen = wait_for("an alert", || fs::read_to_string(&notes).ok());
+    assert_eq!(variables.map(|(name, value)| seen.contains(&format!("{name}={value}\n"))), [true, true, false]);
 }
 
 /// EXEC-22: an agent leads a process group, has normal scheduling, nice value 0 and SIGPIPE, and no open files of the daemon.
