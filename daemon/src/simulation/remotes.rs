@@ -89,7 +89,7 @@ impl World {
     pub(super) fn follow_launchers(&mut self) {
         for (node, _, launcher) in REMOTES {
             let Some(launcher) = launcher.filter(|_| self.site.has_remotes) else { continue };
-            match (self.nodes().any(|host| self.role(host, launcher).is_some()), self.machine(node).is_on) {
+            match (self.nodes().chain([REMOTE]).any(|host| self.role(host, launcher).is_some()), self.machine(node).is_on) {
                 (true, false) => self.boot_remote(node),
                 (false, true) => self.power_off(node),
                 _ => {}

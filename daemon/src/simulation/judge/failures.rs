@@ -1,7 +1,7 @@
 //! Failures are counted, so the cluster doesn't repeat a start or a promotion on the same node without end (EXEC-6). It doesn't forget
-//! a failed stop either (NODE-10).
+//! a failed stop either, however old it is (NODE-10, NODE-62).
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Rules, begun, ended, failed};
 use crate::node::Memo;
@@ -17,8 +17,8 @@ const SLACK_MS: u64 = 5_000;
 pub struct Failures {
     /// When operations have failed, by node, resource and action.
     moments: BTreeMap<(u32, String, String), Vec<u64>>,
-    /// The resources whose stops have failed, with the nodes that have kept their power since, and the times.
-    unstopped: BTreeMap<(String, u32), u64>,
+    /// The resources whose stops have failed, with the nodes that have kept their power since.
+    unstopped: BTreeSet<(String, u32)>,
     /// Somebody has asked for a cleanup.
     pub are_cleaned: bool,
 }
@@ -27,19 +27,19 @@ impl Failures {
     /// A stop that has failed may have left a part of the service, even if no probe finds it.
     fn check_stops(&mut self, world: &World, rules: &Rules, entry: &Entry) {
         if matches!(entry.event, Event::PowerLost | Event::Fenced(..)) {
-            self.unstopped.retain(|(_, node), _| *node != entry.node);
+            self.unstopped.retain(|(_, node)| *node != entry.node);
         }
-        self.unstopped.retain(|_, failed_ms| world.now + SLACK_MS < *failed_ms + rules.failure_timeout_ms);
-        match ended(world, entry).filter(|call| call.action == "stop" && !call.is_of_clone() && rules.is_strict) {
+        match ended(world, entry).filter(|call| call.action == "stop" && rules.is_strict) {
             Some(call) if call.has_succeeded() => drop(self.unstopped.remove(&(call.resource.clone(), call.node))),
-            Some(call) => drop(self.unstopped.insert((call.resource.clone(), call.node), world.now)),
+            Some(call) => drop(self.unstopped.insert((call.resource.clone(), call.node))),
             None => {}
         }
         let Some(call) = begun(world, entry).filter(|call| call.action == "start") else { return };
-        if let Some((resource, node)) =
-            self.unstopped.keys().find(|(resource, node)| *resource == call.resource && *node != call.node)
-        {
-            panic!("NODE-10: {resource} starts on n{}, although its stop has failed on n{node}", call.node);
+        // A clone may start on other nodes.
+        let is_same =
+            |(resource, node): &&(String, u32)| *resource == call.resource && (*node == call.node || !call.is_of_clone());
+        if let Some((resource, node)) = self.unstopped.iter().find(is_same) {
+            panic!("NODE-62: {resource} starts on n{}, although its stop has failed on n{node}", call.node);
         }
     }
 

@@ -4,7 +4,7 @@ use pengine_control::ResourceChange;
 
 use super::POWER;
 use crate::simulation::agents::Fault;
-use crate::simulation::remotes::{GUEST, REMOTE};
+use crate::simulation::remotes::{GUEST, REMOTE, REPLICAS};
 use crate::simulation::site::Site;
 use crate::simulation::tools::{replacement, resource_change};
 use crate::simulation::world::World;
@@ -90,4 +90,37 @@ fn only_one_of_two_former_hosts_connects_again() {
     world.boot(1);
     world.run_for(30_000);
     assert!(world.moments("remote has to be fenced").is_empty() && world.calls("web", "stop").is_empty());
+}
+
+/// A bundle with one replica on a node. `n1` has all connections.
+fn with_replica_on(node: &str) -> World {
+    let lines = format!(
+        "primitive remote ocf:pacemaker:remote op monitor interval=30s
+primitive app Dummy op monitor interval=30s
+bundle box podman image=app replicas=1 network control-port=3121 primitive app
+location host remote 100: n1
+location only box rule -inf: #uname ne {node}"
+    );
+    Site { has_remotes: true, ..Site::of(3) }.running(&format!("{POWER}{lines}"))
+}
+
+/// REMOTE-59.
+#[test]
+fn a_container_on_a_remote_node_outlasts_the_host_of_its_connection() {
+    let mut world = with_replica_on("remote");
+    assert_eq!((world.active("box-podman-0"), world.calls("box-0", "start")[0].node), (vec![REMOTE], 1));
+    world.power_off(1);
+    world.run_for(120_000);
+    assert!(world.fenced() == [1] && world.calls("box-podman-0", "stop").is_empty() && world.calls("app", "stop").is_empty());
+    assert_ne!(world.calls("app", "monitor").last().unwrap().host, 1);
+}
+
+/// REMOTE-59.
+#[test]
+fn a_container_that_does_not_answer_its_new_host_is_restarted() {
+    let mut world = with_replica_on("remote");
+    world.power_off(1);
+    world.kill_daemon(REPLICAS[0]);
+    world.run_for(180_000);
+    assert_eq!((world.calls("box-podman-0", "start").len(), world.calls("app", "start").len()), (2, 2));
 }

@@ -30,6 +30,8 @@ pub struct Script {
     /// Begins the story, and tells the judge what it may cause.
     pub begin: fn(&mut World),
     pub wish: Option<Wish>,
+    /// Its own troubles last until the repair.
+    pub needs_repair: bool,
     /// What runs in the end.
     pub services: &'static [Service],
     /// All that interrupts its services, sorted. A daemon that crashes and returns adds nothing to that (NODE-50). None where the
@@ -58,6 +60,7 @@ location only web rule -inf: #uname ne guest";
 const BUNDLE: &str = "\
 primitive app Dummy op monitor interval=30s
 bundle box podman image=app replicas=2 network control-port=3121 primitive app";
+const NESTED: &str = "location nested box 100: remote\nlocation beside box 50: n2";
 
 impl Script {
     /// The members of its groups.
@@ -95,11 +98,12 @@ const USUAL: Script = Script {
     prepare: run,
     begin: |_| {},
     wish: None,
+    needs_repair: false,
     services: &[Single("ip"), Single("web")],
     interruptions: Some(&[]),
 };
 
-pub static SCRIPTS: [Script; 20] = [
+pub static SCRIPTS: [Script; 22] = [
     Script { name: "first-start", prepare: |_| {}, begin: boot, interruptions: None, ..USUAL },
     Script {
         name: "change",
@@ -149,6 +153,19 @@ pub static SCRIPTS: [Script; 20] = [
             world.fault(1, "web", "stop", Fault::Denies);
         },
         wish: Some(Wish::Change(|| move_to_n2("site"), "cli-prefer")),
+        interruptions: None,
+        ..USUAL
+    },
+    Script {
+        name: "failed-stop-and-fencing",
+        begin: |world| {
+            allow(world, &["ip", "web"]);
+            world.fault(1, "web", "stop", Fault::Denies);
+            // That lasts longer than the failure timeout.
+            world.fault(None, "power", "reboot", Fault::Exits(1));
+        },
+        wish: Some(Wish::Change(|| move_to_n2("site"), "cli-prefer")),
+        needs_repair: true,
         interruptions: None,
         ..USUAL
     },
@@ -244,6 +261,15 @@ pub static SCRIPTS: [Script; 20] = [
         has_remotes: true,
         begin: |world| world.crash_daemon(REPLICAS[0]),
         services: &[Single("box-podman-0"), Single("box-podman-1"), Replicated("app", 2)],
+        interruptions: None,
+        ..USUAL
+    },
+    Script {
+        name: "bundle-on-remote",
+        lines: &[BUNDLE, WEB, ON_REMOTE, NESTED],
+        has_remotes: true,
+        begin: |world| world.reset(1),
+        services: &[Single("web"), Single("box-podman-0"), Single("box-podman-1"), Replicated("app", 2)],
         interruptions: None,
         ..USUAL
     },

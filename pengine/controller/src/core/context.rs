@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use pengine::careful::Policy;
 use pengine::cib::ElementRef;
 use pengine::report::document::PrimitiveStatus;
 use pengine::{Cib, NodeMembership, NodeState, Snapshot};
@@ -224,12 +225,12 @@ impl Context {
 
     /// The instances that are active according to a document.
     pub fn active_in(&self, cib: &Cib) -> Vec<PrimitiveStatus> {
-        let status = Snapshot::read(cib, &self.engine_settings()).status();
+        let status = Snapshot::read_under(cib, &self.engine_settings(), Policy::Careful).status();
         status.primitives_with_connections().into_iter().filter(|primitive| !primitive.nodes.is_empty()).cloned().collect()
     }
 
     /// Where resources are active.
     pub fn active_resources(&self) -> ActiveResources {
-        ActiveResources::of(&mut Snapshot::read(self.document.cib(), &self.engine_settings()))
+        ActiveResources::of(&mut Snapshot::read_under(self.document.cib(), &self.engine_settings(), Policy::Careful))
     }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::careful::Policy;
 use pengine::cib::ElementRef;
 use pengine::explain::{Chain, Fact, Subject, chains};
 use pengine::fencing::FenceSetup;
@@ -36,7 +37,8 @@ impl Verdict {
 
     /// The same for a caller that needs the state, too.
     pub(crate) fn with_reading(cib: &Cib, settings: &Settings, circumstances: Circumstances) -> (Self, Reading) {
-        let mut snapshot = Snapshot::read(cib, settings);
+        let policy = if circumstances.is_careful { Policy::Careful } else { Policy::Pacemaker };
+        let mut snapshot = Snapshot::read_under(cib, settings, policy);
         let reading = Reading::of(&mut snapshot);
         let (status, misses_device, unconnected) =
             (&reading.status, snapshot.misses_fence_device(), &snapshot.unconnected_remotes());

@@ -17,6 +17,8 @@ pub struct HistoryNotes<'c> {
     pub failed_offline: Vec<FailedOperation>,
     /// Resources whose history will mean something else when their failure timeout is over.
     pub expiring: Vec<ResourceId>,
+    /// A failed stop was forgotten only because it has expired.
+    pub has_forgotten_stop: bool,
     /// Expired failed monitors. They are rescheduled as if their parameters had changed (HIST-36).
     pub forced_restart_digest: FxHashSet<ElementId>,
     /// The active resources whose parameters differ from those of an entry.

@@ -20,6 +20,8 @@ pub struct Precautions {
     pub idle_remotes: BTreeSet<String>,
     /// Those of them that get no resources and no probes until they are connected.
     pub absent_remotes: BTreeSet<String>,
+    /// A failed stop that has expired is repeated, and not forgotten.
+    pub repeats_failed_stops: bool,
 }
 
 /// Why a precaution bans a clone from a node.

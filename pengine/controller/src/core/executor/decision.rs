@@ -9,7 +9,7 @@ use pengine::{Cib, Schedule, Severity, base_name};
 use pengine_control::Happening;
 
 use super::actions::cancel_unwanted_delayed;
-use super::failure_counts::clears_that_hide_failures;
+use super::failure_counts::{clears_that_hide_failures, expires_failed_stop};
 use super::independence::{BusyResource, independent_part};
 use super::migrations::{give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
 use super::notifications::note_owed_notifications;
@@ -27,6 +27,7 @@ use crate::core::remotes::paused_guests::reconnect_paused_guests;
 use crate::core::remotes::planning::{
     may_fence_remotes, retry_left_nodes, urgent_probes, without_connecting_in_maintenance, without_unreachable_operations,
 };
+use crate::core::remotes::stranded_guests::{reconnect_stranded_guests, without_restarts_of_stranded_guests};
 use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
 
 /// How often to decide even if nothing happens, in seconds, unless `cluster-recheck-interval` is set.
@@ -72,6 +73,7 @@ impl Executor {
         end_waits(context);
         give_up_moves_of_connections(context);
         reconnect_paused_guests(context);
+        reconnect_stranded_guests(context);
         probe_after_lost_migrations(context);
         let next_retry = retry_left_nodes(context);
         forget_removed(context);
@@ -145,6 +147,10 @@ impl Executor {
 
     /// Postpones a plan that only repeats actions without lasting effect. Returns whether it did.
     fn postpone_repeated(&mut self, context: &mut Context, fencer: &Fencer, plan: &Plan) -> bool {
+        // The failure timeout was its pause, and a longer one would put off the fencing, too.
+        if expires_failed_stop(context, plan) {
+            return false;
+        }
         let (now, longest_s) = (context.now, recheck_interval_s(context).unwrap_or(RECHECK_S));
         let can_begin = |step: &PlanStep| step.fencing().is_none() || !fencer.is_delayed(step.node().unwrap_or_default(), now);
         let longest_ms = u64::try_from(longest_s).unwrap_or(0) * 1000;
@@ -197,6 +203,7 @@ fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
     let fences_remote = |step: &PlanStep| step.fencing().is_some() && step.node().is_some_and(|node| context.is_remote(node));
     let plan = plan.without(|step| fences_remote(step) && !may_fence_remotes(context));
     let plan = without_unreachable_operations(context, without_connecting_in_maintenance(context, plan));
+    let plan = without_restarts_of_stranded_guests(context, plan);
     // Starts wait for the probes on a pending node, but promotions don't. Its daemon may have crashed and left a primary (NODE-6).
     let plan = plan.without(|step| step.verb == Verb::Promote && has_unseen_pending_node(context));
     let hiding = clears_that_hide_failures(context, &plan);

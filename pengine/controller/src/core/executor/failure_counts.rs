@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::careful::{Plan, PlanStep, StepWork, Verb, lasting_failure};
-use pengine::record::remembers_failures;
+use pengine::record::{has_failed_stop, remembers_failures};
 
 use super::Executor;
 use crate::core::attributes::{INFINITY, number, transient_attributes};
@@ -54,6 +54,15 @@ pub(super) fn clears_that_hide_failures(context: &Context, plan: &Plan) -> BTree
         }
     }
     clears().filter(|clear| place_of(clear).is_some_and(|place| stuck.contains(&place))).map(|clear| clear.id).collect()
+}
+
+/// Whether a plan clears the fail count of a failed stop, which it then repeats (NODE-62).
+pub(super) fn expires_failed_stop(context: &Context, plan: &Plan) -> bool {
+    let mut clears = plan.steps.iter().filter(|step| matches!(step.work, StepWork::ClearFailures)).filter_map(place_of);
+    clears.any(|place| {
+        let mut failed = context.document.histories().filter(|&(_, history)| has_failed_stop(history));
+        failed.any(|(node, history)| history.id().is_some_and(|name| (base_name(name), node) == place))
+    })
 }
 
 /// How often operations of a resource failed on a node.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::Snapshot;
-use pengine::careful::{Plan, PlanStep, Verb};
+use pengine::careful::{Plan, PlanStep, Policy, Verb};
 use pengine::report::document::PrimitiveStatus;
 use pengine_control::Happening;
 
@@ -46,7 +46,7 @@ pub(super) fn allow_shutdowns_among(context: &mut Context, transitions: &Transit
         return;
     }
     let settings = context.engine_settings();
-    let mut snapshot = Snapshot::read(context.document.cib(), &settings);
+    let mut snapshot = Snapshot::read_under(context.document.cib(), &settings, Policy::Careful);
     // Without a fence device the cluster starts and stops nothing.
     let manages = !snapshot.misses_fence_device();
     let status = snapshot.status();

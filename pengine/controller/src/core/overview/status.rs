@@ -1,5 +1,6 @@
 //! Completes the status of the CIB with what only the coordinator knows.
 
+use pengine::careful::Policy;
 use pengine::report::{Chunk, Page, StatusOptions, document};
 use pengine::{Snapshot, base_name};
 use pengine_control::{ClusterStatus, Failure, ResourceStatus};
@@ -12,7 +13,7 @@ use crate::verdict::{IssueKind, pending_word, status_of};
 impl Overview<'_> {
     pub(crate) fn status(&self) -> ClusterStatus {
         let settings = self.context.engine_settings();
-        let mut snapshot = Snapshot::read(self.context.document.cib(), &settings).with_all_failures();
+        let mut snapshot = Snapshot::read_under(self.context.document.cib(), &settings, Policy::Careful).with_all_failures();
         let status = self.status_without_text(&snapshot.status());
         ClusterStatus { text: self.text_of_status(&mut snapshot, "Cluster status"), ..status }
     }
@@ -63,7 +64,10 @@ impl Overview<'_> {
     /// The state as text, below a title.
     pub(in crate::core) fn status_text(&self, title: &str) -> String {
         let settings = self.context.engine_settings();
-        self.text_of_status(&mut Snapshot::read(self.context.document.cib(), &settings).with_all_failures(), title)
+        self.text_of_status(
+            &mut Snapshot::read_under(self.context.document.cib(), &settings, Policy::Careful).with_all_failures(),
+            title,
+        )
     }
 
     fn text_of_status(&self, snapshot: &mut Snapshot<'_>, title: &str) -> String {

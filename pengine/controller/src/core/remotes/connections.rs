@@ -82,6 +82,14 @@ pub(super) fn close(context: &mut Context, node: &str, host: &str) {
     context.command(host.to_owned(), Work::Operation(Box::new(stop)), Some(Purpose::Earlier));
 }
 
+/// Lets a probe on a host connect to a guest before anything else is done, as after a restart of that host's daemon.
+pub(super) fn reconnect_by_probe(context: &mut Context, node: &str, host: String) {
+    let Some(guest) = context.remote(node) else { return };
+    let (run, launcher) = (guest.run().map(str::to_owned), guest.launcher().map(str::to_owned));
+    context.change_state(StateChange::HistoriesRemoved { node: host.clone(), names: vec![node.to_owned()] });
+    context.change_remote(node, RemoteChange::Connected { host, run, launcher });
+}
+
 /// Draws the consequences of a result that is about to be recorded.
 pub(in crate::core) fn follow_result(context: &mut Context, operation: &Operation, result: &CallResult) {
     if !operation.is_connection() {

@@ -8,6 +8,7 @@ pub(super) mod planning;
 pub(super) mod removal;
 pub(super) mod silent_guests;
 pub(super) mod state;
+pub(super) mod stranded_guests;
 
 use pengine::careful::Idleness;
 use pengine::record::ConfiguredRemote;

@@ -5,6 +5,7 @@
 
 mod blocked_instances;
 mod failed_promotions;
+mod failed_stops;
 mod fencing_first;
 pub(crate) mod held_primaries;
 mod idle_remotes;
@@ -105,15 +106,21 @@ impl<'c> Schedule<'c> {
         if policy == Policy::Pacemaker || !self.may_need_precautions() {
             return None;
         }
+        if self.run.history.has_forgotten_stop {
+            return Some(self.again_with(failed_stops::precautions()).under(policy));
+        }
         let (cib, cluster) = (self.run.cib, &self.run.cluster);
         let precautions = Precautions {
             idle_remotes: idle_remotes::all(cib, cluster),
             absent_remotes: idle_remotes::absent(cib, cluster),
-            ..Precautions::default()
+            ..self
+                .run
+                .precautions
+                .clone()
                 .banning(BanReason::FailedStop, blocked_instances::started_again(cluster))
                 .banning(BanReason::HeldPrimary, second_primaries::nodes(cluster))
         };
-        let banned = (precautions != Precautions::default()).then(|| self.again_with(precautions));
+        let banned = (precautions != self.run.precautions).then(|| self.again_with(precautions));
         banned.as_ref().unwrap_or(self).with_kept_primaries().or(banned)
     }
 
@@ -123,6 +130,7 @@ impl<'c> Schedule<'c> {
         let has_primaries = cluster.resources.iter().any(|(_, resource)| resource.promotable);
         let may_keep = || may_keep_primary(self.run.cib, cluster) && !self.all_steps().places_of(Verb::Demote).is_empty();
         (has_primaries && (may_keep() || !second_primaries::nodes(cluster).is_empty()))
+            || self.run.history.has_forgotten_stop
             || !blocked_instances::started_again(cluster).is_empty()
             || !idle_remotes::all(self.run.cib, cluster).is_empty()
     }

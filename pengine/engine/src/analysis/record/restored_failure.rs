@@ -1,5 +1,6 @@
 //! Puts a failure back into a history that was dropped and has been probed since.
 
+use super::entry::LAST_ENTRY;
 use super::{Entry, HistoryId, StatusSection, last_failure_entry};
 use crate::model::Role;
 
@@ -21,6 +22,12 @@ impl StatusSection<'_> {
         self.write_entry(history, &id, entry.iter().copied());
         self.status_changed();
         let Some(failure) = Entry::last_failure_in(self.history_element(history)) else { return };
+        if was_newest && failure.operation() == "stop" {
+            // A failed stop is the last result until something settles it. The clearing of a fail count removes the other entry.
+            let last = [&resource, LAST_ENTRY].concat();
+            self.remove_entry(history, &last);
+            return self.write_entry(history, &last, entry.iter().copied());
+        }
         // Somebody has started by hand what a monitor had found stopped.
         let is_over = !was_newest || (found.is_some() && failure.reported_role() == Some(Role::Stopped));
         let call = failure.call().saturating_add(if is_over { 1 } else { -1 });

@@ -168,6 +168,9 @@ impl<'c> HistoryReader<'_, 'c> {
         if outcome.is_expected() {
             return false;
         }
+        if outcome.task == Task::Stop && outcome.status != OperationStatus::Pending && !entry.is_last_failure() {
+            self.expire_failed_stop(entry, outcome);
+        }
         if outcome.interval_ms == 0 {
             return true;
         }
@@ -176,6 +179,21 @@ impl<'c> HistoryReader<'_, 'c> {
             self.run.history.forced_restart_digest.insert(entry.element);
         }
         reschedules
+    }
+
+    /// Applies an expired failed stop that is the last result. Pacemaker forgets it. With the precaution, the resource is still
+    /// active and has to stop (NODE-62).
+    fn expire_failed_stop(&mut self, entry: &HistoryEntry<'c>, outcome: &OperationOutcome) {
+        if !self.run.precautions.repeats_failed_stops {
+            self.run.history.has_forgotten_stop = true;
+            // No later excerpt may leave it out.
+            self.run.history.expiring.push(self.id);
+        } else if self.configured_response(outcome) != OnFail::Ignore {
+            self.record_failure(entry);
+            self.response = self.response.max(OnFail::Restart);
+            let is_promoted = is_still_promoted(self.run.cib.element(entry.element));
+            self.resource_mut().role = if is_promoted { Role::Promoted } else { self.active_role() };
+        }
     }
 
     /// Applies a success, or a result that counts as one (HIST-40).
