@@ -25,6 +25,7 @@ pub mod core;
 mod digest;
 #[doc(hidden)]
 pub mod disk;
+mod disk_watch;
 #[doc(hidden)]
 pub mod event_loop;
 #[doc(hidden)]

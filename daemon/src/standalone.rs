@@ -3,15 +3,16 @@
 use pengine::cib::TimeZone;
 use pengine::record::ticket_states;
 use pengine::{Cib, CibError};
-use pengine_control::{Event as ClusterEvent, Happening, Request};
+use pengine_control::{Event as ClusterEvent, Happening, Request, Version};
 use pengine_controller::compat::{call_of, reply_for};
 use pengine_controller::{Controller, Input, Output};
 
 use crate::alerts::{self, Alerts};
 use crate::core::{
-    ActionLogger, Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, NodeMemo, Now,
-    ProcessExit, RequestId, RequestSource, ResumeState, Settings, StateChange, Step, Takeover, Tickets, metric,
+    ActionLogger, Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, NodeDetails, NodeMemo,
+    Now, ProcessExit, RequestId, RequestSource, ResumeState, SaveDemand, Settings, StateChange, Step, Takeover, Tickets, metric,
 };
+use crate::disk_watch::{CHANGE_MAY_RETURN, DISK_HANGS, DiskDelay, DiskWatch, save_patience_ms};
 use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
 
@@ -30,6 +31,9 @@ pub struct StandaloneNode {
     /// None if nobody takes its entries.
     logger: Option<ActionLogger>,
     shutdown_timeout: ShutdownTimeout,
+    disk: DiskWatch,
+    /// When the core began to save its last change, in milliseconds.
+    saving_since_ms: u64,
     /// The daemon ends and leaves its services running. Nothing new starts.
     leaves_services: bool,
     banishment: Option<Banishment>,
@@ -44,7 +48,7 @@ impl StandaloneNode {
     pub fn new(settings: Settings, cib: &Cib, now: Now) -> Result<Self, CibError> {
         let name = settings.node.clone();
         let memo = MemoWriter::new(&settings, None);
-        let core = Core::take_over(settings.clone(), Document::new(cib)?, ResumeState::default(), takeover(), now);
+        let core = Core::take_over(settings.clone(), Document::new(cib)?, ResumeState::default(), takeover(&settings), now);
         Ok(Self {
             controller: Controller::around(core, [name.clone()]),
             name,
@@ -55,6 +59,8 @@ impl StandaloneNode {
             alerts: Alerts::default(),
             logger: None,
             shutdown_timeout: ShutdownTimeout::default(),
+            disk: DiskWatch::default(),
+            saving_since_ms: 0,
             leaves_services: false,
             banishment: None,
         })
@@ -65,9 +71,8 @@ impl StandaloneNode {
         let state = memo.state_at_start(&self.name, &self.settings.node_id, self.document());
         let mut document = Document::assemble(&self.document().configuration(), state.as_slice()).ok()?;
         document.set_tickets(&ticket_states(self.document().cib()));
-        let mut takeover = takeover();
+        let mut takeover = takeover(&self.settings);
         memo.complete(takeover.nodes.entry(self.name.clone()).or_default());
-        takeover.nodes.values_mut().for_each(|details| details.action_limit = self.settings.node_limit);
         memo.restore_shared(&mut takeover.shared);
         // New commands must not get the numbers of these.
         let term = memo.operations.commands().map(|command| command.id.term() + 1).max().unwrap_or(0);
@@ -116,7 +121,14 @@ impl StandaloneNode {
                 }
                 effects.push(NodeEffect::Reply(address.request, reply_for(address, *answer)));
             }
-            CoreOutput::Save { version, xml } => effects.push(NodeEffect::Save { version, xml }),
+            CoreOutput::Save { version, xml } => {
+                self.saving_since_ms = now.monotonic_ms;
+                self.save(now, version, xml, effects);
+            }
+            // The disk may still write the change. The next start uses what was saved last.
+            CoreOutput::Abandoned(_) if self.disk.is_busy() => {
+                self.save(now, self.document().version(), self.document().configuration(), effects);
+            }
             CoreOutput::Publish(event) => {
                 self.logger.iter_mut().for_each(|logger| logger.note_event(&event));
                 let alerts = alerts::of_event(&self.name, self.document().cib(), now, &event);
@@ -158,14 +170,39 @@ impl StandaloneNode {
         }
     }
 
+    fn save(&mut self, now: Now, version: Version, xml: String, effects: &mut Vec<NodeEffect>) {
+        self.disk.note_request(now);
+        effects.push(NodeEffect::Save { version, xml });
+    }
+
+    /// The version that is being saved, and when the wait for it ends, in milliseconds.
+    fn open_save(&self) -> Option<(Version, u64)> {
+        let core = self.controller.core();
+        let patience_ms = if self.disk.hangs() { 0 } else { save_patience_ms(core) };
+        Some((core.saving()?, self.saving_since_ms + patience_ms))
+    }
+
+    /// Takes a disk for full that takes too long (NODE-60).
+    fn watch_disk(&mut self, now: Now, effects: &mut Vec<NodeEffect>) {
+        if self.disk.look(now) == Some(DiskDelay::Hangs) {
+            self.controller.core_mut().note_disk(&self.name, Some(DISK_HANGS.to_owned()));
+        }
+        if let Some((version, _)) = self.open_save().filter(|&(_, until_ms)| until_ms <= now.monotonic_ms) {
+            let is_refused = self.controller.core().save_demand() != SaveDemand::Prompt;
+            let reason = if is_refused { format!("{DISK_HANGS}. {CHANGE_MAY_RETURN}") } else { DISK_HANGS.to_owned() };
+            self.run(now, Input::Core(CoreInput::Saved(version, Err(reason))), effects);
+        }
+    }
+
     fn worker_metrics(&self) -> String {
         let repetitions = self.controller.hosts().map(Host::repetitions).sum();
         metric("counter", "repetitions_total", "Repetitions of recurring operations.", repetitions)
     }
 }
 
-fn takeover() -> Takeover {
-    Takeover { lacks_remotes: !cfg!(feature = "remote"), ..Takeover::default() }
+fn takeover(settings: &Settings) -> Takeover {
+    let details = NodeDetails { action_limit: settings.node_limit, ..NodeDetails::default() };
+    Takeover { nodes: [(settings.node.clone(), details)].into(), lacks_remotes: !cfg!(feature = "remote"), ..Takeover::default() }
 }
 
 fn call(source: RequestSource, request: RequestId, what: Request) -> Input {
@@ -256,7 +293,13 @@ impl Node for StandaloneNode {
             }
             NodeEvent::Request(request, what) => Some(call(RequestSource::default(), request, what)),
             NodeEvent::UserRequest(source, request, what) => Some(call(source, request, what)),
-            NodeEvent::Saved(version, result) => Some(Input::Core(CoreInput::Saved(version, result))),
+            NodeEvent::Saved(version, result) => {
+                self.disk.note_result(now);
+                if !self.disk.hangs() {
+                    self.controller.core_mut().note_disk(&self.name, None);
+                }
+                Some(Input::Core(CoreInput::Saved(version, result)))
+            }
             NodeEvent::CallEnded(call, result) => Some(Input::CallEnded(self.name.clone(), call, result)),
             NodeEvent::MetadataRead(agent, metadata) => {
                 self.controller.hosts_mut().for_each(|worker| worker.set_metadata(&agent, &metadata));
@@ -267,7 +310,10 @@ impl Node for StandaloneNode {
                 effects.extend([NodeEffect::Publish(ClusterEvent { at: now.epoch_s, what }), NodeEffect::Abort]);
                 return Step { effects, inputs: Vec::new() };
             }
-            NodeEvent::Tick => Some(Input::Tick),
+            NodeEvent::Tick => {
+                self.watch_disk(now, &mut effects);
+                Some(Input::Tick)
+            }
             // These events are about other nodes.
             NodeEvent::ViewChanged(_)
             | NodeEvent::QuorumChanged(_)
@@ -288,6 +334,7 @@ impl Node for StandaloneNode {
     }
 
     fn deadline(&self) -> Option<u64> {
-        self.controller.deadline().into_iter().chain(self.shutdown_timeout.deadline()).min()
+        let of_save = self.open_save().map(|(_, until_ms)| until_ms);
+        [self.controller.deadline(), self.shutdown_timeout.deadline(), self.disk.deadline(), of_save].into_iter().flatten().min()
     }
 }

@@ -14,6 +14,7 @@ use crate::core::{
     Address, Call, Core, CoreInput, CoreOutput, CorosyncState, Member, Membership, NodeList, Now, RequestId, SaveDemand,
     TransitionInput, WorkerReport,
 };
+use crate::disk_watch::{DISK_HANGS, save_patience_ms};
 
 /// The coordinator's part of a node.
 #[derive(Debug, Clone)]
@@ -66,7 +67,7 @@ impl Coordinator {
     /// When something is due, in milliseconds.
     #[must_use]
     pub fn deadline(&self) -> Option<u64> {
-        self.controller.deadline()
+        self.controller.deadline().into_iter().chain(self.withdrawals.deadline()).min()
     }
 
     /// Sets the time zone for rules.
@@ -173,9 +174,23 @@ impl Coordinator {
                 && self.controller.core().save_demand() != SaveDemand::Prompt
                 && self.capabilities.reports_withdrawals()
             {
-                self.withdrawals.wait_for(version, self.names.keys().copied());
+                self.withdrawals.wait_for(now, version, self.names.keys().copied());
             }
             self.handle(now, CoreInput::Saved(version, outcome));
+        }
+    }
+
+    /// The configuration that is being saved has come back in the common order of messages.
+    pub fn note_save_delivered(&mut self, now: Now) {
+        self.save_confirmations.iter_mut().for_each(|confirmations| confirmations.note_delivery(now.monotonic_ms));
+    }
+
+    /// A message of a node has arrived. If its result is overdue, its disk counts as full (NODE-60). Silence alone doesn't show that:
+    /// the node may be on the other side of a split, and go on without the change.
+    pub fn note_sign_of_life(&mut self, now: Now, from: NodeId) {
+        let Some(confirmations) = &self.save_confirmations else { return };
+        if let Some(version) = confirmations.overdue(from, now.monotonic_ms, save_patience_ms(self.core())) {
+            self.handle_save_result(now, from, version, Err(DISK_HANGS.to_owned()));
         }
     }
 
@@ -188,6 +203,7 @@ impl Coordinator {
 
     /// Time has passed.
     pub fn tick(&mut self, now: Now) {
+        self.effects.extend(self.withdrawals.expire(now));
         self.handle(now, CoreInput::Tick);
     }
 }

@@ -48,6 +48,7 @@ impl ClusterNode {
                     self.replica.advance();
                     self.confirm_provisional_changes();
                 }
+                self.with_coordinator(|coordinator, now| coordinator.note_sign_of_life(now, from));
             }
             // The message is from a term that has ended.
             _ => {}
@@ -144,6 +145,7 @@ impl ClusterNode {
                 let text = lineage.attach_to(&xml);
                 self.replica.prepare_with(version, xml, lineage);
                 self.save(version, text);
+                self.with_coordinator(|coordinator, now| coordinator.note_save_delivered(now));
             }
             Message::Adopted(version) => {
                 debug_assert_eq!(self.replica.pending_version(), Some(version), "only a saved change takes effect");
@@ -226,6 +228,7 @@ impl ClusterNode {
         self.exclude_missing_nodes();
         self.answer_from_copy();
         self.save_again();
+        self.watch_disk();
         self.with_coordinator(super::Coordinator::tick);
         self.send_heartbeat();
     }

@@ -30,6 +30,7 @@ mod replica;
 mod requests;
 mod resumption;
 mod save_confirmations;
+mod saving;
 mod supplement;
 mod wire;
 mod withdrawals;
@@ -39,7 +40,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::TimeZone;
 use pengine::{Cib, CibError};
-use pengine_control::{Event as ClusterEvent, Happening, Version};
+use pengine_control::{Event as ClusterEvent, Happening};
 
 pub use agreement::Agreement;
 #[cfg(any(test, feature = "corosync"))]
@@ -53,6 +54,7 @@ use crate::core::{
     ActionLogger, Attributes, Banishment, CallId, ChannelEvent, Core, CorosyncState, NodeDetails, NodeList, Now, ProcessExit,
     RequestSource, Settings, Step, Tickets, TransitionInput, metric,
 };
+use crate::disk_watch::DiskWatch;
 use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
 
@@ -94,6 +96,7 @@ pub struct ClusterNode {
     unclaimed: BTreeSet<CallId>,
     /// When the node tries again to save the configuration, in milliseconds.
     save_again_ms: Option<u64>,
+    disk: DiskWatch,
     stage: Stage,
     /// The members of the last term, with the runs of their daemons.
     term_members: BTreeMap<NodeId, String>,
@@ -162,6 +165,7 @@ impl ClusterNode {
             inheritance: Inheritance::default(),
             unclaimed: BTreeSet::new(),
             save_again_ms: None,
+            disk: DiskWatch::default(),
             settings,
             id,
             now,
@@ -252,17 +256,6 @@ impl ClusterNode {
             corosync.into_iter().for_each(|corosync| coordinator.set_corosync(corosync));
             coordinator.set_node_list(now, node_list);
         });
-    }
-
-    /// Saves a configuration.
-    fn save(&mut self, version: Version, xml: String) {
-        self.replica.count_requested_save();
-        self.effects.push(NodeEffect::Save { version, xml });
-    }
-
-    /// Saves the present configuration again. The next start uses what was saved last.
-    fn save_present(&mut self) {
-        self.save(self.replica.version(), self.replica.lineage().attach_to(&self.replica.document().configuration()));
     }
 
     fn confirm_provisional_changes(&mut self) {
@@ -495,6 +488,7 @@ impl Node for ClusterNode {
             self.requests.deadline(),
             self.shutdown_timeout.deadline(),
             self.save_again_ms,
+            self.disk.deadline(),
             self.outbox.deadline(),
         ]
         .into_iter()

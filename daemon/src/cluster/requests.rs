@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use pengine::cib::write_xml;
-use pengine_control::{AgentAnswer, AgentRequest, ExtendedRequest, Lifetime, Refusal, Reply, Request, Version};
+use pengine_control::{AgentAnswer, AgentRequest, ExtendedRequest, Lifetime, Refusal, Reply, Request};
 use pengine_controller::compat::{RequestDetails, call_of, reply_for};
 
 use super::supplement::Supplement;
@@ -18,8 +18,6 @@ const STATUS_PATIENCE_MS: u64 = 1_500;
 const TOOL_PATIENCE_MS: u64 = 250;
 /// A request that hasn't come back after this many milliseconds is held up by corosync.
 const DELIVERY_MS: u64 = 200;
-/// After this many milliseconds the node tries again to save a configuration.
-const SAVE_AGAIN_MS: u64 = 30_000;
 /// The beginning of the names of promotion scores.
 const PROMOTION_SCORE: &str = "master-";
 
@@ -235,39 +233,5 @@ impl ClusterNode {
             reply => reply,
         };
         self.effects.push(NodeEffect::Reply(request, reply));
-    }
-
-    /// A configuration was saved, or could not be.
-    pub(super) fn handle_save_result(&mut self, version: Version, result: Result<(), String>) {
-        let error = result.clone().err();
-        self.save_again_ms = error.is_some().then_some(self.now.monotonic_ms + SAVE_AGAIN_MS);
-        if error != self.details.disk_error {
-            if let Some(reason) = &error {
-                self.warn(format!("configuration {version} could not be saved: {reason}"));
-            }
-            self.details.disk_error.clone_from(&error);
-            if self.term().is_some() {
-                self.outgoing.supplement(Supplement::Disk(error));
-            }
-        }
-        if self.replica.finish_save(result.is_ok()) && self.term().is_some() {
-            self.outgoing.push(Message::Saved(version, result));
-        }
-        if let Some(withdrawn) = self.replica.take_withdrawn().filter(|_| self.capabilities.reports_withdrawals()) {
-            self.outgoing.supplement(Supplement::Withdrawn(withdrawn));
-        }
-    }
-
-    /// Saves the configuration if that has failed a while ago. A change that is under way does it anyway.
-    pub(super) fn save_again(&mut self) {
-        let now_ms = self.now.monotonic_ms;
-        if self.save_again_ms.take_if(|due_ms| *due_ms <= now_ms).is_none() {
-            return;
-        }
-        if self.replica.pending_version().is_some() {
-            self.save_again_ms = Some(now_ms + SAVE_AGAIN_MS);
-        } else {
-            self.save_present();
-        }
     }
 }

@@ -32,12 +32,24 @@ pub struct SaveConfirmations {
     enough: Enough,
     /// The first error.
     first_error: Option<String>,
+    /// When the nodes got the configuration, in milliseconds.
+    delivered_ms: Option<u64>,
 }
 
 impl SaveConfirmations {
     /// Waits for the results of these nodes.
     pub fn new(version: Version, nodes: BTreeSet<NodeId>, enough: Enough) -> Self {
-        Self { version, missing: nodes, saved: 0, failed: 0, enough, first_error: None }
+        Self { version, missing: nodes, saved: 0, failed: 0, enough, first_error: None, delivered_ms: None }
+    }
+
+    /// The nodes have got the configuration, so the time for their disks begins.
+    pub fn note_delivery(&mut self, now_ms: u64) {
+        self.delivered_ms = Some(now_ms);
+    }
+
+    /// The version that a node has had for so many milliseconds without saving it.
+    pub fn overdue(&self, node: NodeId, now_ms: u64, patience_ms: u64) -> Option<Version> {
+        (self.missing.contains(&node) && self.delivered_ms? + patience_ms <= now_ms).then_some(self.version)
     }
 
     /// Adds the result of a node. Returns the common result as soon as it is certain.

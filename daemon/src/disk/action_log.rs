@@ -10,10 +10,10 @@ use std::time::{Duration, Instant};
 use pengine::history::LogEntry;
 use pengine_host::pacemaker::{ACTION_LOG_PREFIX, ACTION_LOG_SUFFIX, action_log_folder};
 use tokio::task::{JoinHandle, spawn_blocking};
-use tracing::{error, warn};
+use tracing::warn;
 
 use super::archive::check_room;
-use super::folder;
+use super::{folder, writer_end};
 
 /// A file is closed when it has this size.
 const FILE_BYTES: u64 = 256 * 1024;
@@ -45,12 +45,10 @@ impl ActionLogWriter {
         }
     }
 
-    /// Waits until everything is written.
+    /// Waits until everything is written, unless the disk hangs.
     pub(crate) async fn close(self) {
         drop(self.batches);
-        if let Err(failure) = self.writing.await {
-            error!("writing the action log failed: {failure}");
-        }
+        writer_end::wait(self.writing, "the action log").await;
     }
 }
 

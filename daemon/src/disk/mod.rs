@@ -22,6 +22,7 @@ mod runtime_writer;
 pub(crate) mod shared_inputs;
 mod store;
 mod term_record;
+mod writer_end;
 
 use std::io;
 use std::path::Path;
@@ -135,14 +136,13 @@ impl Disk {
         }
     }
 
-    /// Waits until everything is written.
+    /// Waits until everything is written, unless the disk hangs.
     pub async fn close(self) {
         drop((self.saves, self.inputs));
-        for worker in [self.saving, self.archiving] {
-            if let Err(failure) = worker.await {
-                error!("writing to disk failed: {failure}");
-            }
-        }
+        tokio::join!(
+            writer_end::wait(self.saving, "the configuration"),
+            writer_end::wait(self.archiving, "the inputs of transitions")
+        );
     }
 }
 

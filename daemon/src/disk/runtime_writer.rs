@@ -4,7 +4,7 @@ use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::error;
 
-use super::{InstanceStore, RuntimeFile};
+use super::{InstanceStore, RuntimeFile, writer_end};
 use crate::core::{Attributes, Tickets};
 use crate::worker::InstanceChange;
 
@@ -44,11 +44,9 @@ impl RuntimeWriter {
         }
     }
 
-    /// Waits until everything is written.
+    /// Waits until everything is written, unless the disk hangs.
     pub(crate) async fn close(self) {
         drop(self.changes);
-        if let Err(failure) = self.writing.await {
-            error!("writing to disk failed: {failure}");
-        }
+        writer_end::wait(self.writing, "the files for its next run").await;
     }
 }

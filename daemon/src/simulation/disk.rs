@@ -45,6 +45,8 @@ pub struct Disk {
     pub attributes: Attributes,
     /// No configuration can be written.
     pub is_full: bool,
+    /// No write ends that has to be synced.
+    pub hangs: bool,
     /// The configuration before the newest one.
     earlier: String,
     newest: NewestGeneration,
@@ -59,10 +61,10 @@ impl Disk {
         Self { configuration, ..Self::default() }
     }
 
-    /// The daemon ends in order, and waits for its writes.
+    /// The daemon ends in order, and waits for its writes unless they hang.
     pub fn close(&mut self, chance: &mut dyn Chance) {
-        while !self.writing.is_empty() {
-            self.finish(chance);
+        while let Some(place) = self.next_place() {
+            self.finish(place, chance);
         }
         self.forget_daemon();
     }
@@ -91,7 +93,7 @@ impl Disk {
     fn finish_by_chance(&mut self, chance: &mut dyn Chance) -> bool {
         let is_finished = !self.writing.is_empty() && chance.outcome(2) == 1;
         if is_finished {
-            self.finish(chance);
+            self.finish(0, chance);
         }
         is_finished
     }
@@ -102,18 +104,32 @@ impl Disk {
         self.record = TermRecord::new(self.last_term);
     }
 
+    /// The place of the write that ends next. The files of instances have a writer of their own, and are never synced.
+    fn next_place(&self) -> Option<usize> {
+        self.writing.iter().position(|(_, write)| !self.hangs || matches!(write, Write::Instance(_)))
+    }
+
     pub fn deadline(&self) -> Option<u64> {
-        self.writing.front().map(|(done_ms, _)| *done_ms)
+        Some(self.writing[self.next_place()?].0)
     }
 
     pub fn next_write(&self) -> Option<&Write> {
-        self.writing.front().map(|(_, write)| write)
+        Some(&self.writing[self.next_place()?].1)
     }
 
-    /// Ends the oldest write, and returns what the daemon learns. A full disk may still have room for the small record of a term.
-    fn finish(&mut self, chance: &mut dyn Chance) -> Option<NodeEvent> {
+    /// Whether it can save a configuration.
+    pub fn works(&self) -> bool {
+        !self.is_full && !self.hangs
+    }
+
+    pub fn repair(&mut self) {
+        (self.is_full, self.hangs) = (false, false);
+    }
+
+    /// Ends a write, and returns what the daemon learns. A full disk may still have room for the small record of a term.
+    fn finish(&mut self, place: usize, chance: &mut dyn Chance) -> Option<NodeEvent> {
         let Self { configuration, last_term, tickets, instances, is_full, earlier, newest, record, writing, synced, .. } = self;
-        let write = writing.pop_front()?.1;
+        let write = writing.remove(place)?.1;
         // All lasting files are in one folder, and each write syncs that.
         synced.take_if(|_| !*is_full && !matches!(write, Write::Instance(_)));
         let mut has_some_room = || !*is_full || chance.outcome(2) == 1;
@@ -145,7 +161,7 @@ impl World {
 
     pub(super) fn finish_write(&mut self, node: u32) {
         let (disk, chance) = self.disk_and_chance(node);
-        if let Some(event) = disk.finish(chance) {
+        if let Some(event) = disk.next_place().and_then(|place| disk.finish(place, chance)) {
             self.post(node, event);
         }
     }

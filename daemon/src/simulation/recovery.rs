@@ -42,7 +42,7 @@ impl World {
         self.mend();
         self.connect();
         self.corosync.set_device_reachable(self.now, true, self.chance.as_mut());
-        self.nodes().for_each(|node| self.machine_mut(node).disk.is_full = false);
+        self.nodes().for_each(|node| self.machine_mut(node).disk.repair());
     }
 
     /// Starts the machines and daemons that don't run, and waits for a while. Returns the place of the first call in that time.

@@ -1,8 +1,8 @@
 //! Requests of people and tools.
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, Change, CibChange, ClusterStatus, Dampening, ExtendedRequest, Health, Lifetime, NodeChange, Reply,
-    ReplyDetails, Request, RequestOptions, ResourceChange, TicketChange,
+    AgentAnswer, AgentRequest, Change, CibChange, ClusterStatus, Dampening, ExtendedRequest, Health, Lifetime, NodeChange,
+    Refusal, Reply, ReplyDetails, Request, RequestOptions, ResourceChange, TicketChange,
 };
 use pengine_controller::compat::{RequestDetails, line_of_reply};
 use pengine_controller::completion::Observation;
@@ -11,6 +11,7 @@ use pengine_controller::verdict::compat::from_reply;
 use super::site::{name, xml_of};
 use super::world::World;
 use crate::core::{Author, RequestId, RequestSource};
+use crate::disk_watch::CHANGE_MAY_RETURN;
 use crate::node::NodeEvent;
 
 /// How long a tool waits for its answer, in milliseconds.
@@ -55,6 +56,14 @@ pub fn ticket_change(ticket: &str, is_granted: bool) -> Change {
 /// Replaces the configuration by one in the crm language, or in XML.
 pub fn replacement(configuration: &str) -> Change {
     Change::Cib(CibChange::Replace { xml: xml_of(configuration), base: None })
+}
+
+/// Whether a reply promises that a change never takes effect (NODE-20).
+pub fn is_certain_refusal(reply: &Reply) -> bool {
+    match reply {
+        Reply::Refused(Refusal::NotSaved { reason }) => !reason.contains(CHANGE_MAY_RETURN),
+        reply => *reply == Reply::Refused(Refusal::NoQuorum),
+    }
 }
 
 impl World {

@@ -8,10 +8,11 @@ mod recovery;
 mod setup;
 
 use fastrand::Rng;
-use pengine_control::{Refusal, Reply};
+use pengine_control::Reply;
 
 use super::judge::Judge;
 use super::site::with_real_names;
+use super::tools::is_certain_refusal;
 use super::world::World;
 use crate::core::RequestId;
 use setup::{Setup, pick};
@@ -93,7 +94,7 @@ impl Life {
             match self.world.reply(node, request) {
                 None => self.episode.open_marks.push((node, request, mark)),
                 Some(Reply::Changed { .. }) => self.episode.marks.push(mark),
-                Some(Reply::Refused(Refusal::NotSaved { .. } | Refusal::NoQuorum)) => self.episode.refused_marks.push(mark),
+                Some(reply) if is_certain_refusal(reply) => self.episode.refused_marks.push(mark),
                 Some(_) => {}
             }
         }

@@ -33,6 +33,8 @@ pub enum Fault {
     Merge,
     /// The next write fails, and all later ones until the repair.
     FullDisk(u32),
+    /// The next write ends only with the repair.
+    DiskHangs(u32),
     AgentFails(u32),
     /// The agent fails after it has done its work.
     AgentFailsLate(u32),
@@ -52,6 +54,7 @@ impl fmt::Display for Fault {
             Self::PartialDelivery(nodes) => ("reaches-only", nodes.clone()),
             Self::Merge => ("merge", vec![]),
             Self::FullDisk(node) => ("full-disk", vec![*node]),
+            Self::DiskHangs(node) => ("disk-hangs", vec![*node]),
             Self::AgentFails(node) => ("agent-fails", vec![*node]),
             Self::AgentFailsLate(node) => ("agent-fails-late", vec![*node]),
             Self::AgentHangs(node) => ("agent-hangs", vec![*node]),
@@ -85,6 +88,7 @@ impl Fault {
             }
             Self::Merge => world.connect(),
             &Self::FullDisk(node) => world.machine_mut(node).disk.is_full = true,
+            &Self::DiskHangs(node) => world.machine_mut(node).disk.hangs = true,
             &Self::AgentFails(node) => world.spoil_next_call(node, AgentFault::Exits(1)),
             &Self::AgentFailsLate(node) => world.spoil_next_call(node, AgentFault::Denies),
             &Self::AgentHangs(node) => world.spoil_next_call(node, AgentFault::Holds),
@@ -116,7 +120,7 @@ pub fn before(world: &World, step: Step) -> Vec<Fault> {
         Step::Write(node) => match world.machine(node).disk.next_write() {
             Some(Write::Instance(_)) => vec![Fault::Crash(node)],
             _ if world.machine(node).disk.is_full => of_node(world, node),
-            _ => [of_node(world, node), vec![Fault::FullDisk(node)]].concat(),
+            _ => [of_node(world, node), vec![Fault::FullDisk(node), Fault::DiskHangs(node)]].concat(),
         },
         Step::Agent(node) => match world.next_ending_call(node).filter(|&place| !is_repetition(world, place)) {
             Some(place) => of_call(world, &world.all_calls[place]),

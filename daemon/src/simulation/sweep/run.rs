@@ -1,18 +1,19 @@
 //! One way through a script: its faults, the repair, and what must hold in the end.
 
 use pengine::cib::write_xml;
-use pengine_control::{Change, Refusal, Reply};
+use pengine_control::{Change, Lifetime, Reply, Request};
 
 use super::clusters::{Cluster, rules};
 use super::faults::{self, Fault};
 use super::scripts::{Script, Wish, mark};
 use crate::core::RequestId;
+use crate::disk_watch::{DISK_HANGS, DISK_PATIENCE_MS, SHORT_DISK_PATIENCE_MS};
 use crate::simulation::chance::{Detour, Enumerated};
 use crate::simulation::judge::Judge;
 use crate::simulation::recovery::{LOOK_MS, RECOVERY_MS};
 use crate::simulation::site::name;
 use crate::simulation::steps::Step;
-use crate::simulation::tools::replacement;
+use crate::simulation::tools::{attribute_update, is_certain_refusal, replacement};
 use crate::simulation::trace::Event;
 use crate::simulation::world::World;
 
@@ -130,7 +131,7 @@ impl Run {
         let Some(reply) = self.world.reply(ASKED, request) else { return };
         self.answer = match reply {
             Reply::Changed { .. } => Answer::Acknowledged,
-            Reply::Refused(Refusal::NotSaved { .. } | Refusal::NoQuorum) => Answer::Refused,
+            reply if is_certain_refusal(reply) => Answer::Refused,
             _ => Answer::Open(None),
         };
         self.world.record(ASKED, Event::Note(format!("answers {reply:?}")));
@@ -139,13 +140,13 @@ impl Run {
         }
     }
 
-    /// An acknowledged change is on most disks, or on half of them if the others are full or their nodes are away.
+    /// An acknowledged change is on most disks, or on half of them if the others are full or hang, or their nodes are away.
     fn check_copies(&self) {
         let world = &self.world;
         let (saved, unsaved): (Vec<u32>, Vec<u32>) =
             world.nodes().partition(|&node| self.has_change(&world.machine(node).disk.configuration));
         let term = |node: u32| world.daemon(node).and_then(|daemon| daemon.node.term());
-        let could_save = |&node: &u32| term(node) == term(ASKED) && !world.machine(node).disk.is_full;
+        let could_save = |&node: &u32| term(node) == term(ASKED) && world.machine(node).disk.works();
         let is_enough = saved.len() > unsaved.len() || (saved.len() == unsaved.len() && !unsaved.iter().any(could_save));
         assert!(is_enough, "NODE-20: a change is acknowledged that only the disks of {saved:?} have");
     }
@@ -166,12 +167,32 @@ impl Run {
         asked.into_iter().filter(|&(node, request, _)| is_acknowledged(node, request)).map(|(.., name)| name).collect()
     }
 
+    /// Nobody waits long for disks that hang, and the status names them (NODE-60).
+    fn check_hanging_disks(&mut self) {
+        let world = &mut self.world;
+        let hanging: Vec<u32> = world.nodes().filter(|&node| world.machine(node).disk.hangs).collect();
+        if hanging.is_empty() || hanging.len() < self.faults.len() || world.is_whole().is_err() {
+            return;
+        }
+        let update = attribute_update("data-status", Some("latest"), Lifetime::Forever, false, None);
+        let (of_person, of_agent) =
+            (world.request_change(ASKED, mark("patient"), false), world.request(ASKED, Request::Agent(update)));
+        world.run_for(3 * SHORT_DISK_PATIENCE_MS);
+        assert!(matches!(world.reply(ASKED, of_agent), Some(Reply::Agent(_))), "NODE-60: an agent waits for a disk");
+        world.run_for(DISK_PATIENCE_MS);
+        assert!(world.reply(ASKED, of_person).is_some(), "NODE-60: a person waits for a disk");
+        let problems = world.health(ASKED).problems;
+        let named = problems.iter().filter(|problem| problem.cause == DISK_HANGS).count();
+        assert_eq!(named, hanging.len(), "NODE-60: the status doesn't name each disk that hangs: {problems:?}");
+    }
+
     /// Repairs the cluster, and fails unless it recovers. People repeat a change that was not acknowledged.
     pub fn recover(&mut self) {
-        // The script's own troubles need no repair.
-        for service in self.script.services.iter().map(|service| service.id()).filter(|_| self.faults.is_empty()) {
+        let recovers_alone = self.faults.is_empty() && !self.script.needs_repair;
+        for service in self.script.services.iter().map(|service| service.id()).filter(|_| recovers_alone) {
             assert!(!self.world.active(service).is_empty(), "{service} doesn't recover without a repair");
         }
+        self.check_hanging_disks();
         let mut marks = self.make_late_changes();
         self.world.repair();
         let end_ms = self.world.now + RECOVERY_MS;

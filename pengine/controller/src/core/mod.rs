@@ -239,6 +239,13 @@ impl Core {
         self.configurator.saving()
     }
 
+    /// Whether an agent or the cluster itself waits until that is saved.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_save_urgent(&self) -> bool {
+        self.configurator.is_save_urgent()
+    }
+
     /// What the change needs that is being saved.
     pub fn save_demand(&self) -> SaveDemand {
         self.configurator.save_demand(&self.context)

@@ -193,6 +193,11 @@ impl Configurator {
         self.current.as_ref().map(|(_, draft)| draft.version)
     }
 
+    /// Whether an agent or the cluster itself waits for the change that is being saved, or behind it.
+    pub(super) fn is_save_urgent(&self) -> bool {
+        self.current.iter().map(|(pending, _)| pending).chain(&self.waiting).any(|pending| !pending.change.is_by_person())
+    }
+
     /// Takes the next change, unless one is being saved.
     fn take_next(&mut self) -> Option<PendingChange> {
         if self.current.is_some() { None } else { self.waiting.pop_front() }
