@@ -112,7 +112,9 @@ def shutdown(site):
 def sbd(site):
     site.run(M, "systemctl stop pengined; systemctl enable sbd; systemctl is-active corosync")
     site.expect(site.attempt(M, "systemctl start pengined").returncode, "the daemon starts without sbd")
-    site.run(M, "systemctl disable sbd; systemctl restart pengined")
+    site.run(M, "echo SBD_DEVICE=/dev/pill >>/etc/default/sbd; systemctl disable sbd; systemctl restart pengined")
+    # Fence agents inherit the daemon's variables, and fence_sbd may take its disks from there.
+    site.run(M, "grep --null-data --line-regexp SBD_DEVICE=/dev/pill /proc/$(pidof -s pengined)/environ")
 
 
 def steps(site):
