@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 
 use pengine_testing::namespace::Namespace;
-use pengine_testing::needs;
+use pengine_testing::{needs, wait_for};
 
 use crate::support::{Home, PROGRAM, cib_of, wait_for};
 
@@ -96,4 +96,30 @@ if not os.fork(): time.sleep(600)"#;
     assert!(refusal.contains("Pacemaker is running on this machine"), "{refusal}");
     // Another network namespace is another machine.
     home.start(&[]).client();
+}
+
+/// IPC-1: any user can take the name of an abstract socket.
+#[test]
+fn a_user_who_takes_pacemakers_sockets_does_not_keep_the_daemon_from_starting() {
+    needs::programs(&["python3"]);
+    let namespace = Namespace::with_processes();
+    let home = Home::new(&cib_of(&[]));
+    let squatter = r#"import os, socket, time
+os.setuid(65534)
+held = {name: socket.socket(socket.AF_UNIX) for name in (b"lrmd", b"crmd", b"cib_rw", b"pengined")}
+for name, listener in held.items(): listener.bind((b"\0" + name).ljust(108, b"\0"))
+held[b"lrmd"].listen()
+if not os.fork(): time.sleep(600)"#;
+    namespace.run(&format!("python3 -c '{squatter}' >/dev/null 2>&1")).unwrap();
+    let state = home.state();
+    let daemon = format!("{PROGRAM} --standalone --state-dir {} --log plain >{}.log 2>&1 &", state.display(), state.display());
+    namespace
+        .run(&format!("for folder in /run /var/lib /dev/shm; do mount -t tmpfs none $folder; done; mkdir /run/pengine; {daemon}"))
+        .unwrap();
+    let log = state.with_extension("log");
+    wait_for("the daemon", || fs::read_to_string(&log).ok().filter(|log| log.contains("ready")));
+    let listener = || namespace.run("grep '00010000 0001 01 .* @cib_rw@' /proc/net/unix");
+    assert_eq!(listener(), None);
+    namespace.run("kill $(grep -ls '^Uid:.65534' /proc/[0-9]*/status | cut -d/ -f3)").unwrap();
+    wait_for("the socket", listener);
 }

@@ -37,6 +37,9 @@ const MAX_PRIVILEGED: usize = 128;
 /// The same for all other users together, and for each of them.
 const MAX_OF_OTHERS: (usize, usize) = (40, 16);
 
+/// How often the daemon tries to get a socket that another program has.
+const RETRY_TIME: Duration = Duration::from_secs(1);
+
 /// How long the connections may take to close when the daemon ends.
 const CLOSE_TIME: Duration = Duration::from_secs(2);
 
@@ -74,10 +77,17 @@ struct Shared {
 impl PacemakerSockets {
     /// Starts to serve them, with the same rights as on the server's socket.
     pub(crate) fn serve(server: &Server, inbox: Inbox, node: String, program: Option<PathBuf>) -> io::Result<Self> {
-        let mark = ipc::listen(OWN_MARK)?;
+        let mark = listen_if_free(OWN_MARK)?;
         let listen = |(name, service)| {
-            ipc::remove_leftovers(name);
-            Ok((name, service, ipc::listen(name)?))
+            let listener = listen_if_free(name)?;
+            match listener {
+                Some(_) => ipc::remove_leftovers(name),
+                None => warn!(
+                    "another program has the socket '{name}', so Pacemaker's tools, sbd and DLM can't use it until that program \
+                     ends; 'ss -xap' shows which one it is"
+                ),
+            }
+            Ok((name, service, listener))
         };
         let listeners = IpcService::ALL.into_iter().map(listen).collect::<io::Result<Vec<_>>>()?;
         let sbd = SbdLink::default();
@@ -115,17 +125,38 @@ impl PacemakerSockets {
     }
 }
 
+/// None if the name is taken. Any user can take it, and that must not keep the daemon from starting (IPC-1).
+fn listen_if_free(name: &str) -> io::Result<Option<StdListener>> {
+    match ipc::listen(name) {
+        Err(error) if error.kind() == io::ErrorKind::AddrInUse => Ok(None),
+        listener => listener.map(Some),
+    }
+}
+
+async fn listen_when_free(name: &str, mut listener: Option<StdListener>) -> io::Result<UnixListener> {
+    loop {
+        if let Some(listener) = listener {
+            return UnixListener::from_std(listener);
+        }
+        tokio::time::sleep(RETRY_TIME).await;
+        listener = listen_if_free(name)?;
+    }
+}
+
 async fn serve_until(
     ending: oneshot::Receiver<Ending>,
-    listeners: Vec<(&'static str, IpcService, StdListener)>,
+    listeners: Vec<(&'static str, IpcService, Option<StdListener>)>,
     shared: Arc<Shared>,
 ) {
     let mut accepting = JoinSet::new();
     for (name, service, listener) in listeners {
-        match UnixListener::from_std(listener) {
-            Ok(listener) => drop(accepting.spawn(accept(name, service, listener, shared.clone()))),
-            Err(error) => warn!("Pacemaker's tools can't use the socket '{name}': {error}"),
-        }
+        let shared = shared.clone();
+        accepting.spawn(async move {
+            match listen_when_free(name, listener).await {
+                Ok(listener) => accept(name, service, listener, shared).await,
+                Err(error) => warn!("Pacemaker's tools can't use the socket '{name}': {error}"),
+            }
+        });
     }
     let ending = ending.await.unwrap_or(Ending::Abrupt);
     // An sbd that connected again would miss the daemon after all (IPC-23).
