@@ -65,9 +65,11 @@ pub trait EffectHandler {
     /// Adds entries to the action log.
     #[doc(hidden)]
     fn log_actions(&mut self, _entries: Vec<LogEntry>) {}
-    /// Notes whether sbd may keep the machine running.
+    /// Notes for how long sbd may keep the machine running. Returns when it needs to hear that again.
     #[doc(hidden)]
-    fn note_fitness(&mut self, _is_fit: bool) {}
+    fn note_fitness(&mut self, _fit_for: Duration) -> Option<Instant> {
+        None
+    }
     /// Calls an agent.
     fn call(&mut self, call: AgentCall);
     /// Cancels a call.
@@ -144,6 +146,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
     pub(crate) async fn run_to_end(self, mut signals: Signals) -> (Exit, Self) {
         let mut running = RunningLoop {
             next_keep_alive: self.notifier.keep_alive().map(|_| Instant::now()),
+            next_fitness: Some(Instant::now()),
             parts: self,
             open_requests: HashMap::new(),
             last_request: 0,
@@ -198,13 +201,18 @@ struct RunningLoop<N, H> {
     is_stopping: bool,
     /// When the service manager must hear again that the loop is running.
     next_keep_alive: Option<Instant>,
+    /// When sbd must hear again whether the node is fit.
+    next_fitness: Option<Instant>,
     ended: Option<Exit>,
 }
 
 impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
     fn next_due(&self) -> Option<Instant> {
         let deadline = self.parts.node.deadline().map(|deadline| self.parts.clock.at(deadline));
-        [deadline, self.next_keep_alive, self.parts.watchdog.as_ref().map(Watchdog::due)].into_iter().flatten().min()
+        [deadline, self.next_keep_alive, self.next_fitness, self.parts.watchdog.as_ref().map(Watchdog::due)]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     fn set_time_zone(&mut self, zone: &TimeZone) {
@@ -243,7 +251,7 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
         if self.parts.node.deadline().is_some_and(|deadline| deadline <= self.parts.clock.now().monotonic_ms) {
             self.handle(NodeEvent::Tick);
         }
-        self.parts.effect_handler.note_fitness(self.parts.node.is_fit_for_sbd(self.parts.clock.now()));
+        self.next_fitness = self.parts.effect_handler.note_fitness(self.parts.node.fitness_for_sbd(self.parts.clock.now()));
     }
 
     fn handle_signal(&mut self, signal: Signal) {

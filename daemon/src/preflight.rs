@@ -30,7 +30,7 @@ pub(crate) fn obstacles(options: &Options, xml: &str, epoch_s: i64) -> Result<Ve
     });
     let mut flaw = None;
     match options.watchdog.as_deref().map(Watchdog::find).transpose() {
-        Ok(None) if sbd == Some(Sbd::WithDisks) => flaw = Some(WatchdogFlaw::SbdDisks),
+        Ok(None) if matches!(sbd, Some(Sbd::WithDisks(_))) => flaw = Some(WatchdogFlaw::SbdDisks),
         Ok(own) => {
             let watchdog_ms = own.as_ref().map(Watchdog::timeout_ms).or_else(|| sbd?.watchdog_ms());
             found.extend(watchdog_problem(&cib, epoch_s, &options.node, watchdog_ms));

@@ -1,26 +1,60 @@
 //! Finds out whether sbd runs on this machine, and what the cluster can expect of it (STON-14).
 
 use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use std::time::Duration;
 use std::{fs, io};
 
-use pengine::cib::parse_bool;
+use pengine::cib::{parse_bool, parse_interval_ms};
+use pengine_host::sbd::{Options, timeout_in_header};
+use tokio::process::Command;
+use tokio::time::timeout;
+use tracing::warn;
 
+use crate::core::SbdTimes;
 use crate::observability::watchdog_timeout_s;
 
 const PID_FILE: &str = "run/sbd.pid";
 /// Later files take precedence.
 const SETTINGS: [&str; 2] = ["etc/default/sbd", "etc/sysconfig/sbd"];
 const DEFAULT_TIMEOUT_S: u64 = 5;
+/// How long a disk's header may take to read. After a crash the node must join again soon, even if the disk hangs.
+const HEADER_TIME: Duration = Duration::from_secs(1);
 
 /// What a running sbd does for the cluster.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Sbd {
     /// It resets the node on a message. While it can read its disks, it keeps even an unhealthy node running.
-    WithDisks,
-    /// It resets an unhealthy node, by a watchdog with this timeout.
+    WithDisks(Disks),
+    /// It resets an unhealthy node, by a watchdog with this timeout. That includes any delay by its options.
     Diskless { watchdog_ms: u64 },
     /// It has no disks, and doesn't ask about the node or has no watchdog.
     Useless,
+}
+
+/// The disks of a running sbd.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Disks {
+    /// sbd requires the same timeouts in all headers.
+    first: String,
+    /// By how much its options delay a reset.
+    delay_s: u64,
+}
+
+impl Disks {
+    /// None if the header can't be read. The other nodes have the same disks, so the status needs only one that can.
+    pub(crate) async fn times(&self) -> Option<SbdTimes> {
+        self.read_times().await.inspect_err(|error| warn!("can't read sbd's timeouts from {}: {error}", self.first)).ok()
+    }
+
+    async fn read_times(&self) -> io::Result<SbdTimes> {
+        let mut command = Command::new("sbd");
+        command.args(["-R", "-d", &self.first, "dump"]).stdin(Stdio::null()).kill_on_drop(true);
+        let output = timeout(HEADER_TIME, command.output()).await??;
+        let dump = String::from_utf8_lossy(&output.stdout);
+        let seconds = |name| timeout_in_header(&dump, name).ok_or_else(|| io::Error::other("'sbd dump' shows no header"));
+        Ok(SbdTimes { watchdog_s: seconds("watchdog")?, message_wait_s: seconds("msgwait")?, delay_s: self.delay_s })
+    }
 }
 
 impl Sbd {
@@ -41,16 +75,19 @@ impl Sbd {
             let value = settings.lines().rev().find_map(|line| line.trim().strip_prefix(name)?.strip_prefix('='));
             value.map(|value| value.trim_matches(['"', '\'', ' '])).filter(|value| !value.is_empty())
         };
-        let has_disk_option = setting("SBD_OPTS").is_some_and(|options| options.split(' ').any(|word| word.starts_with("-d")));
+        let options = Options::parse(setting("SBD_OPTS").unwrap_or_default());
+        let listed = setting("SBD_DEVICE").into_iter().flat_map(|disks| disks.split(';')).map(str::trim);
+        let configured = listed.chain(options.disks()).find(|disk| !disk.is_empty()).map(str::to_owned);
         // The file may have been edited since sbd read it.
-        if setting("SBD_DEVICE").is_some() || has_disk_option || watches_disk(root, &process, pid)? {
-            return Ok(Some(Self::WithDisks));
+        if let Some(first) = watched_disk(root, &process, pid)?.or(configured) {
+            return Ok(Some(Self::WithDisks(Disks { first, delay_s: options.delay_s() })));
         }
         let asks = setting("SBD_PACEMAKER").and_then(parse_bool) != Some(false);
         let Some(watchdog) = open_watchdog(&process)?.filter(|_| asks) else { return Ok(Some(Self::Useless)) };
+        let set_s = setting("SBD_WATCHDOG_TIMEOUT").and_then(parse_interval_ms).map(|ms| u64::from(ms).div_ceil(1000));
+        let asked_s = options.watchdog_s().or(set_s).unwrap_or(DEFAULT_TIMEOUT_S);
         // A driver may round the timeout up.
-        let asked_s = setting("SBD_WATCHDOG_TIMEOUT").and_then(|text| text.trim_end_matches('s').parse().ok());
-        let seconds = asked_s.unwrap_or(DEFAULT_TIMEOUT_S).max(watchdog_timeout_s(root, &watchdog)?.unwrap_or(0));
+        let seconds = asked_s.max(watchdog_timeout_s(root, &watchdog)?.unwrap_or(0)).saturating_add(options.delay_s());
         Ok(Some(Self::Diskless { watchdog_ms: seconds.saturating_mul(1000) }))
     }
 
@@ -60,14 +97,16 @@ impl Sbd {
     }
 }
 
-/// Whether one of sbd's processes has the title of one that reads a disk.
-fn watches_disk(root: &Path, process: &Path, pid: u32) -> io::Result<bool> {
+/// The disk in the title of one of sbd's processes.
+fn watched_disk(root: &Path, process: &Path, pid: u32) -> io::Result<Option<String>> {
     for child in read(&process.join(format!("task/{pid}/children")))?.unwrap_or_default().split_whitespace() {
-        if read(&root.join(format!("proc/{child}/cmdline")))?.is_some_and(|title| title.starts_with("sbd: watcher: /")) {
-            return Ok(true);
+        let title = read(&root.join(format!("proc/{child}/cmdline")))?.unwrap_or_default();
+        let watched = title.strip_prefix("sbd: watcher: ").and_then(|rest| rest.split([' ', '\0']).next());
+        if let Some(disk) = watched.filter(|watched| watched.starts_with('/')) {
+            return Ok(Some(disk.to_owned()));
         }
     }
-    Ok(false)
+    Ok(None)
 }
 
 fn open_watchdog(process: &Path) -> io::Result<Option<PathBuf>> {
@@ -115,14 +154,26 @@ mod tests {
         let with = |settings| found("/dev/watchdog", &[(SETTINGS[0], settings)]);
         assert_eq!(with("#SBD_DEVICE=/dev/a\nSBD_DEVICE=\"\"\nSBD_PACEMAKER=yes"), Some(Sbd::Diskless { watchdog_ms: 5_000 }));
         assert_eq!(with("SBD_WATCHDOG_TIMEOUT=5\nSBD_WATCHDOG_TIMEOUT='15'"), Some(Sbd::Diskless { watchdog_ms: 15_000 }));
-        assert_eq!([with("SBD_DEVICE=\"/dev/a;/dev/b\""), with("SBD_OPTS=\"-v -d /dev/a\"")], [Some(Sbd::WithDisks); 2]);
-        assert_eq!([with("SBD_PACEMAKER=no"), found("/dev/null", &[])], [Some(Sbd::Useless); 2]);
+        assert_eq!([with("SBD_DEVICE=\"/dev/a;/dev/b\""), with("SBD_OPTS=\"-v -d /dev/a\"")], [disk("/dev/a"), disk("/dev/a")]);
+        assert_eq!([with("SBD_PACEMAKER=no"), found("/dev/null", &[])], [Some(Sbd::Useless), Some(Sbd::Useless)]);
+    }
+
+    fn disk(first: &str) -> Option<Sbd> {
+        Some(Sbd::WithDisks(Disks { first: first.to_owned(), delay_s: 0 }))
+    }
+
+    /// STON-14: the timeout may have a unit or be an option, and other options delay the reset.
+    #[test]
+    fn the_timeout_is_the_one_that_sbd_takes() {
+        for settings in ["SBD_WATCHDOG_TIMEOUT=1min", "SBD_WATCHDOG_TIMEOUT=5\nSBD_OPTS=\"-1 60\"", "SBD_OPTS='-I 58'"] {
+            assert_eq!(found("/dev/watchdog", &[(SETTINGS[0], settings)]).and_then(Sbd::watchdog_ms), Some(60_000), "{settings}");
+        }
     }
 
     #[test]
     fn the_running_process_counts_more_than_the_files() {
         let watcher = [("proc/7/task/7/children", "8 "), ("proc/8/cmdline", "sbd: watcher: /dev/sdb - slot: 0")];
-        assert_eq!(found("/dev/watchdog", &watcher), Some(Sbd::WithDisks));
+        assert_eq!(found("/dev/watchdog", &watcher), disk("/dev/sdb"));
         let driver = [("sys/class/watchdog/watchdog0/timeout", "8\n")];
         assert_eq!(found("/dev/watchdog", &driver), Some(Sbd::Diskless { watchdog_ms: 8_000 }));
         assert_eq!(found("/dev/watchdog", &[("proc/7/comm", "bash\n")]), None);

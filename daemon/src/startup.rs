@@ -248,8 +248,8 @@ impl EffectHandler for Machine {
         }
     }
 
-    fn note_fitness(&mut self, is_fit: bool) {
-        self.sbd.iter().for_each(|sbd| sbd.note(is_fit));
+    fn note_fitness(&mut self, fit_for: Duration) -> Option<tokio::time::Instant> {
+        self.sbd.as_ref()?.note(fit_for)
     }
 
     fn call(&mut self, call: AgentCall) {
@@ -527,18 +527,19 @@ fn pacemaker_sockets(
     }
     preflight::no_sockets().iter().for_each(|problem| warn!("{problem}"));
     let sockets = PacemakerSockets::serve(server, inbox.clone(), node.to_owned(), program);
-    sockets.map(Some).map_err(StartError::io("can't listen on Pacemaker's sockets; 'ss -xlp' shows who has them"))
+    sockets.map(Some).map_err(StartError::io("can't listen on Pacemaker's sockets"))
 }
 
 /// Tells the node what sbd does for it. The others rely on sbd from the moment that the node joins, so sbd must ask first (IPC-22).
-async fn rely_on_sbd(node: &mut impl Node, link: &SbdLink) -> Result<(), StartError> {
+async fn rely_on_sbd(node: &mut impl Node, link: &SbdLink, has_own_watchdog: bool) -> Result<(), StartError> {
     match Sbd::find().map_err(StartError::io("can't examine sbd"))? {
+        Some(Sbd::WithDisks(disks)) => node.note_sbd_disks(disks.times().await),
+        Some(_) if has_own_watchdog => {}
         Some(Sbd::Diskless { watchdog_ms }) => {
             tokio::time::timeout(SBD_TIME, link.first_question()).await.map_err(|_| StartError::SilentSbd)?;
             info!("sbd watches this node, with a watchdog timeout of {} s", watchdog_ms / 1000);
             node.set_watchdog_timeout(watchdog_ms);
         }
-        Some(Sbd::WithDisks) => node.note_sbd_disks(),
         Some(Sbd::Useless) => warn!("sbd protects nothing: it has no disks, and either no watchdog or SBD_PACEMAKER=no"),
         None => {}
     }
@@ -573,8 +574,9 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, keeper: Option<Pa
     if let Some(watchdog) = &watchdog {
         watchdog.check_driver().map_err(StartError::io("can't rely on the watchdog"))?;
         node.set_watchdog_timeout(watchdog.timeout_ms());
-    } else if let Some(sockets) = &pacemaker_sockets {
-        rely_on_sbd(&mut node, sockets.sbd()).await?;
+    }
+    if let Some(sockets) = &pacemaker_sockets {
+        rely_on_sbd(&mut node, sockets.sbd(), watchdog.is_some()).await?;
     }
     let (tickets, kept) = RuntimeFile::<Tickets>::open(&agents, "tickets").map_err(StartError::io("can't keep tickets"))?;
     let is_alone = matches!(own_node, OwnNode::Alone(_));

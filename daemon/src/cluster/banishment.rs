@@ -1,5 +1,7 @@
 //! When a node must not go on: it was fenced (STON-3), or lacks the watchdog that the others rely on (STON-9).
 
+use std::time::Duration;
+
 use super::ClusterNode;
 use crate::core::{Banishment, Now, watchdog_problem};
 use crate::node::{NodeEffect, Reliability};
@@ -45,13 +47,17 @@ impl ClusterNode {
         }
     }
 
-    /// As under Pacemaker, sbd also resets a node without quorum that runs nothing, unless the quorum is ignored (IPC-21).
-    pub(super) fn own_fitness(&self, now: Now) -> bool {
-        let has_quorum = || self.view.quorum || self.replica.document().has_quorum_policy(&["ignore"]);
+    /// For how long sbd may keep the machine running if nothing else happens. As under Pacemaker, it also resets a node without
+    /// quorum that runs nothing, and whatever `no-quorum-policy` says (IPC-21).
+    pub(super) fn own_fitness(&self, now: Now) -> Duration {
         match self.watchdog_duty {
-            WatchdogDuty::None => true,
-            WatchdogDuty::Guard => self.heartbeats.is_connected(now.monotonic_ms, &self.corosync()) && has_quorum(),
-            WatchdogDuty::Reset => false,
+            // With disks, this verdict counts only once they are lost. Then the node can't be fenced, and may run services
+            // even before its first quorum.
+            WatchdogDuty::None if self.view.quorum || !self.has_sbd_disks => Duration::MAX,
+            WatchdogDuty::Guard if self.view.quorum => {
+                Duration::from_millis(self.heartbeats.connected_for_ms(now.monotonic_ms, &self.corosync()))
+            }
+            WatchdogDuty::None | WatchdogDuty::Guard | WatchdogDuty::Reset => Duration::ZERO,
         }
     }
 
@@ -135,18 +141,22 @@ mod tests {
         assert_eq!(node.reliability(Now::default()), Reliability::Unreliable);
     }
 
-    /// IPC-21: sbd hears of a lost quorum even if nothing runs, but not before the first quorum.
+    /// IPC-21: sbd hears of a lost quorum even if nothing runs, or if the cluster ignores it. Before the first quorum, only an sbd
+    /// with disks does.
     #[test]
-    fn sbd_resets_a_node_that_has_lost_its_quorum() {
-        for (options, goes_on) in [("", false), (r#"<nvpair id="policy" name="no-quorum-policy" value="ignore"/>"#, true)] {
-            let mut node = node(options, false);
-            node.note_sbd_disks();
-            handle(&mut node, view(false));
-            assert!(node.is_fit_for_sbd(Now::default()));
-            handle(&mut node, view(true));
-            assert!(node.is_fit_for_sbd(Now::default()) && !node.is_fit_for_sbd(Now { monotonic_ms: 30_000, epoch_s: 0 }));
-            handle(&mut node, NodeEvent::QuorumChanged(false));
-            assert_eq!(node.is_fit_for_sbd(Now::default()), goes_on);
+    fn sbd_gets_the_real_quorum() {
+        let is_fit = |node: &ClusterNode, monotonic_ms| !node.fitness_for_sbd(Now { monotonic_ms, epoch_s: 0 }).is_zero();
+        for options in ["", r#"<nvpair id="policy" name="no-quorum-policy" value="ignore"/>"#] {
+            for has_disks in [false, true] {
+                let mut node = node(options, false);
+                node.has_sbd_disks = has_disks;
+                handle(&mut node, view(false));
+                assert_eq!(is_fit(&node, 0), !has_disks);
+                handle(&mut node, view(true));
+                assert!(is_fit(&node, 26_599) && !is_fit(&node, 26_600));
+                handle(&mut node, NodeEvent::QuorumChanged(false));
+                assert!(!is_fit(&node, 0));
+            }
         }
     }
 
@@ -154,7 +164,7 @@ mod tests {
     #[test]
     fn a_node_with_sbd_disks_needs_no_watchdog() {
         let mut node = node(r#"<nvpair id="wait" name="stonith-watchdog-timeout" value="10s"/>"#, false);
-        node.note_sbd_disks();
+        node.note_sbd_disks(None);
         assert!(!handle(&mut node, view(true)));
     }
 

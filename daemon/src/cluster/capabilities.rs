@@ -18,6 +18,11 @@ impl Release {
     pub(super) const V0_1_2: Self = Self(2);
     const V0_1_3: Self = Self(3);
     pub(super) const OURS: Self = Self::V0_1_3;
+
+    /// Whether its daemon tells sbd at once when the node becomes unfit (IPC-21).
+    pub(super) fn tells_sbd_at_once(self) -> bool {
+        self >= Self::V0_1_3
+    }
 }
 
 /// What the nodes of a term can do.

@@ -63,7 +63,19 @@ impl Heartbeats {
 
     /// Whether the others have received a message of this node a moment ago.
     pub fn is_connected(&self, now_ms: u64, corosync: &CorosyncState) -> bool {
-        self.confirmed_ms.is_some_and(|said| now_ms < said + corosync.connected_ms())
+        self.connected_for_ms(now_ms, corosync) > 0
+    }
+
+    /// For how many more milliseconds that holds without another message.
+    pub fn connected_for_ms(&self, now_ms: u64, corosync: &CorosyncState) -> u64 {
+        self.confirmed_ms.map_or(0, |said| (said + corosync.connected_ms()).saturating_sub(now_ms))
+    }
+
+    /// For how many milliseconds corosync has certainly delivered nothing: since a message of this node that has not come back. A
+    /// daemon that hangs may hand a message over late, so nothing may have arrived since then, either.
+    pub fn paused_ms(&self, now_ms: u64) -> u64 {
+        let Some(&sent_ms) = self.unconfirmed.front() else { return 0 };
+        now_ms.saturating_sub(self.received.values().map(|received| received.last_ms).fold(sent_ms, u64::max))
     }
 
     /// A message of a node has arrived.
@@ -217,6 +229,18 @@ mod tests {
             next.is_connected(27_599, &corosync) && !next.is_connected(27_600, &corosync),
             "what was said in another term counts for nobody"
         );
+    }
+
+    /// STON-5: silence alone doesn't show that corosync has paused.
+    #[test]
+    fn a_pause_counts_from_an_own_message_that_has_not_returned() {
+        let mut heartbeats = both();
+        assert_eq!(heartbeats.paused_ms(9_000), 0);
+        heartbeats.sent_in_term(10_000);
+        heartbeats.sent_in_term(20_000);
+        assert_eq!(heartbeats.paused_ms(25_000), 15_000);
+        heartbeats.received(BOB, 24_000);
+        assert_eq!(heartbeats.paused_ms(25_000), 1_000);
     }
 
     /// NODE-56: a member that hangs holds up a term only if it is needed for a majority.

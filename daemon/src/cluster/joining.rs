@@ -26,6 +26,8 @@ pub struct Joining {
     details: BTreeMap<NodeId, JoinDetails>,
     /// When this node sent its join, in milliseconds.
     sent_ms: u64,
+    /// For how long corosync had paused by then, in milliseconds. 0 if the view has had nodes that the term lacks.
+    paused_ms: u64,
     /// Until when the node waits for joins, or for the start of the term, in milliseconds. None before the first view.
     until_ms: Option<u64>,
     /// The agreement, while the configuration or the state of the term is still to come.
@@ -40,6 +42,12 @@ impl Joining {
 
     fn oldest_release(&self) -> Release {
         self.joins.keys().map(|id| self.details.get(id).map(JoinDetails::release).unwrap_or_default()).min().unwrap_or_default()
+    }
+
+    /// For how many milliseconds before their joins none of the nodes has been in contact with any other node (STON-5).
+    fn without_contact_ms(&self) -> u64 {
+        let pauses = self.joins.keys().map(|id| self.details.get(id).map_or(0, |details| details.paused_ms));
+        pauses.fold(self.paused_ms, u64::min)
     }
 
     /// Whether the partition of one node has fenced another node, which has not been online there since.
@@ -145,10 +153,9 @@ impl Joining {
         let daemons = self.joins.iter().map(|(id, join)| {
             let runs_nothing = self.details.get(id).is_some_and(|details| details.runs_nothing);
             let boot = self.details.get(id).and_then(|details| details.boot.clone());
-            (
-                join.name.clone(),
-                JoinedDaemon { boot, run: join.run.0.clone(), has_watchdog: join.watchdog_ms.is_some(), runs_nothing },
-            )
+            let tells_sbd_at_once = self.details.get(id).is_some_and(|details| details.release().tells_sbd_at_once());
+            let (run, has_watchdog) = (join.run.0.clone(), join.watchdog_ms.is_some());
+            (join.name.clone(), JoinedDaemon { boot, run, has_watchdog, runs_nothing, tells_sbd_at_once })
         });
         let ended = self.details.iter().filter_map(|(id, details)| Some((&self.joins.get(id)?.name, &details.ended_fencing)));
         let ended = ended.flat_map(|(caller, commands)| commands.iter().map(|&command| (command, caller.clone())));
@@ -209,7 +216,8 @@ impl ClusterNode {
         }
         let until_ms = Some(self.now.monotonic_ms + self.corosync().response_limit_ms());
         self.first_view_ms.get_or_insert(self.now.monotonic_ms);
-        self.stage = Stage::Joining(Joining { sent_ms: self.now.monotonic_ms, until_ms, ..Joining::default() });
+        let paused_ms = self.term().map_or(0, |_| self.heartbeats.paused_ms(self.now.monotonic_ms));
+        self.stage = Stage::Joining(Joining { sent_ms: self.now.monotonic_ms, paused_ms, until_ms, ..Joining::default() });
         let commands = self.worker.workers().flat_map(Worker::open_commands);
         let open_commands = commands.filter(|command| !self.unclaimed.contains(&command.id)).cloned().collect();
         self.views += 1;
@@ -231,6 +239,7 @@ impl ClusterNode {
             boot: self.boot.clone(),
             inheritance: Some(self.inheritance()),
             release: Some(Release::OURS),
+            paused_ms,
         };
         self.outgoing = Envelope::default();
         self.outgoing.supplement(Supplement::Join(Box::new(details)));
@@ -362,6 +371,7 @@ impl ClusterNode {
         if silent.contains(&self.id) && !joining.joins.contains_key(&self.id) {
             return self.handle_own_exclusion();
         }
+        joining.paused_ms = 0;
         self.view.members.retain(|id| !silent.contains(id) || joining.joins.contains_key(id));
         self.agree();
     }
@@ -428,6 +438,7 @@ impl ClusterNode {
                 keeps_pending_entries: self.capabilities.keeps_pending_entries(),
                 awaits_daemons: before.awaits_daemons() && self.capabilities.awaits_daemons(),
                 lacks_remotes: !self.capabilities.runs_remotes(),
+                last_contact_ms: Some(self.now.monotonic_ms.saturating_sub(joining.without_contact_ms())),
             };
             let resume_state = ResumeState {
                 term: agreement.term.number,

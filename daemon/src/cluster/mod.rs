@@ -37,6 +37,7 @@ mod withdrawals;
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use pengine::cib::TimeZone;
 use pengine::{Cib, CibError};
@@ -52,7 +53,7 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 use crate::alerts::Alerts;
 use crate::core::{
     ActionLogger, Attributes, Banishment, CallId, ChannelEvent, Core, CorosyncState, NodeDetails, NodeList, Now, ProcessExit,
-    RequestSource, Settings, Step, Tickets, TransitionInput, metric,
+    RequestSource, SbdTimes, Settings, Step, Tickets, TransitionInput, metric,
 };
 use crate::disk_watch::DiskWatch;
 use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
@@ -398,11 +399,12 @@ impl Node for ClusterNode {
         self.own_reliability(now)
     }
 
-    fn note_sbd_disks(&mut self) {
+    fn note_sbd_disks(&mut self, times: Option<SbdTimes>) {
         self.has_sbd_disks = true;
+        self.details.sbd_times = times;
     }
 
-    fn is_fit_for_sbd(&self, now: Now) -> bool {
+    fn fitness_for_sbd(&self, now: Now) -> Duration {
         self.own_fitness(now)
     }
 

@@ -51,6 +51,8 @@ pub(super) struct JoinDetails {
     pub(super) inheritance: Option<Inheritance>,
     /// Nodes before version 0.1.3 send none.
     pub(super) release: Option<Release>,
+    /// For how many milliseconds corosync had paused when this view ended the node's term. 0 if it was in no term.
+    pub(super) paused_ms: u64,
 }
 
 impl JoinDetails {

@@ -6,13 +6,15 @@ mod glance;
 mod memo;
 mod shutdown_timeout;
 
+use std::time::Duration;
+
 use pengine::cib::TimeZone;
 use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
 
 use crate::alerts::Alert;
 use crate::core::{
     ActionLogger, Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, ChannelEvent, Core, Membership,
-    NodeList, Now, ProcessExit, RequestId, RequestSource, Step, Tickets,
+    NodeList, Now, ProcessExit, RequestId, RequestSource, SbdTimes, Step, Tickets,
 };
 use crate::term::{LastTerm, NodeId, View};
 use crate::worker::{InstanceChange, StartedInstance};
@@ -145,12 +147,12 @@ pub trait Node: Send {
 
     /// Tells the node that sbd with disks runs on its machine. Must be called before the first event.
     #[doc(hidden)]
-    fn note_sbd_disks(&mut self) {}
+    fn note_sbd_disks(&mut self, _times: Option<SbdTimes>) {}
 
-    /// Whether sbd may keep the machine running.
+    /// For how long sbd may keep the machine running, if nothing else happens.
     #[doc(hidden)]
-    fn is_fit_for_sbd(&self, now: Now) -> bool {
-        self.reliability(now) != Reliability::Unreliable
+    fn fitness_for_sbd(&self, now: Now) -> Duration {
+        if self.reliability(now) == Reliability::Unreliable { Duration::ZERO } else { Duration::MAX }
     }
 
     /// Why the daemon must stay away after its end, if it must.
@@ -223,12 +225,12 @@ impl Node for Box<dyn Node> {
         self.as_ref().reliability(now)
     }
 
-    fn note_sbd_disks(&mut self) {
-        self.as_mut().note_sbd_disks();
+    fn note_sbd_disks(&mut self, times: Option<SbdTimes>) {
+        self.as_mut().note_sbd_disks(times);
     }
 
-    fn is_fit_for_sbd(&self, now: Now) -> bool {
-        self.as_ref().is_fit_for_sbd(now)
+    fn fitness_for_sbd(&self, now: Now) -> Duration {
+        self.as_ref().fitness_for_sbd(now)
     }
 
     fn banishment(&self) -> Option<Banishment> {

@@ -62,7 +62,7 @@ pub struct Daemon {
     /// It does nothing before this moment.
     wakes_at: u64,
     ticks_at: Option<u64>,
-    feeds_at: Option<u64>,
+    pub(super) feeds_at: Option<u64>,
 }
 
 impl Daemon {
@@ -173,7 +173,6 @@ impl World {
             ticks_at: None,
             feeds_at: self.site.watchdog_ms.map(|_| self.now),
         };
-        self.machine_mut(node).resets_at = self.site.watchdog_ms.map(|watchdog_ms| self.now + watchdog_ms);
         self.machine_mut(node).daemon = Some(daemon);
         self.record(node, Event::DaemonStarted);
         if !self.site.is_standalone {
@@ -201,17 +200,26 @@ impl World {
         }
     }
 
+    /// A node's corosync does nothing any more, and its daemon isn't told. Only a reset of the machine ends that.
+    pub fn hang_corosync(&mut self, node: u32) {
+        self.record(node, Event::CorosyncHangs);
+        self.end_corosync(node);
+        self.machine_mut(node).has_hung_corosync = true;
+    }
+
     /// A daemon does nothing for a while. Its corosync and its agents go on.
     pub fn hang_daemon(&mut self, node: u32, span_ms: u64) {
         let until = self.now + span_ms;
         let Some(daemon) = self.daemon_mut(node) else { return };
         daemon.wakes_at = daemon.wakes_at.max(until);
         self.record(node, Event::Hangs(span_ms));
+        self.note_frozen_daemon(node);
     }
 
     fn end_daemon(&mut self, node: u32, is_in_order: bool) {
         let Some(daemon) = self.machine_mut(node).daemon.take() else { return };
         self.record(node, Event::DaemonEnded { is_in_order });
+        self.note_ended_daemon(node);
         let now = self.now;
         let (disk, chance) = self.disk_and_chance(node);
         if is_in_order {
@@ -312,17 +320,10 @@ impl World {
     /// Lets a daemon feed its watchdog, and handle one input or its timers.
     pub(super) fn advance_daemon(&mut self, node: u32) {
         let (now, clock, site) = (self.now, self.clock(node), self.site);
-        let watchdog_ms = site.watchdog_ms.unwrap_or_default();
         let pause_ms = self.chance.span_ms(Span::Stall);
         let machine = self.machine_mut(node);
         let daemon = machine.daemon.as_mut().unwrap();
         daemon.wakes_at = now + pause_ms;
-        if let Some(feeds_at) = daemon.feeds_at.as_mut().filter(|due| **due <= now) {
-            *feeds_at = now + watchdog_ms / 8;
-            if daemon.node.reliability(clock) != Reliability::Unreliable {
-                machine.resets_at = Some(now + watchdog_ms);
-            }
-        }
         // As in the event loop, inputs come before timers.
         let event = match daemon.inbox.pop_front() {
             Some(Input::Corosync(state)) => {
@@ -358,6 +359,7 @@ impl World {
             }
         }
         memo.into_iter().for_each(|memo| self.keep_memo(node, memo));
+        self.serve_watchdog(node);
     }
 
     /// After the same messages all nodes must have the same document and the same shared state.

@@ -17,6 +17,7 @@
 //! | `world`, `steps` | power and the network; time |
 //! | `remotes` | the remote, guest and bundle nodes that a configuration can name |
 //! | `daemons` | start, stop, kill and hang a daemon |
+//! | `watchdog` | when the daemon or sbd feeds a watchdog |
 //! | `agents` | the agents that a configuration can name, their faults, and where services are active |
 //! | `devices` | the fence devices that a configuration can name |
 //! | `tools` | requests of people and tools |
@@ -47,4 +48,5 @@ mod steps;
 mod sweep;
 mod tools;
 mod trace;
+mod watchdog;
 mod world;

@@ -40,6 +40,9 @@ impl World {
     pub fn repair(&mut self) {
         self.record(0, Event::Note("all is repaired".to_owned()));
         self.mend();
+        for node in self.nodes().filter(|&node| self.machine(node).has_hung_corosync).collect::<Vec<_>>() {
+            self.reset(node);
+        }
         self.connect();
         self.corosync.set_device_reachable(self.now, true, self.chance.as_mut());
         self.nodes().for_each(|node| self.machine_mut(node).disk.repair());

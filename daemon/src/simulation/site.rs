@@ -30,6 +30,10 @@ pub struct Site {
     pub quorum: Quorum,
     /// The timeout of the machines' watchdogs, if they have any.
     pub watchdog_ms: Option<u64>,
+    /// sbd without disks feeds them, and not the daemon.
+    pub has_sbd: bool,
+    /// They take this much longer than they claim, in milliseconds. That has the same effect as a wait that is so much too short.
+    pub watchdog_lag_ms: u64,
     /// How long a machine takes to come back after a reboot. None if it stays off.
     pub boot_ms: Option<u64>,
     /// With a seed, agents, disks and daemons take random times. Without one, each action of an agent takes 20 ms.
@@ -49,6 +53,8 @@ impl Site {
             token_ms: 3_000,
             quorum,
             watchdog_ms: None,
+            has_sbd: false,
+            watchdog_lag_ms: 0,
             boot_ms: Some(15_000),
             seed: None,
             has_remotes: false,

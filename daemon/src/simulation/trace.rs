@@ -114,6 +114,7 @@ pub enum Event {
     AskedToLeave,
     /// The daemon hangs for so many milliseconds.
     Hangs(u64),
+    CorosyncHangs,
     /// The daemon has ended, in order or not.
     DaemonEnded {
         is_in_order: bool,
@@ -177,6 +178,7 @@ impl World {
             Event::WatchdogReset => "is reset by its watchdog".to_owned(),
             Event::DaemonStarted => "starts its daemon".to_owned(),
             Event::AskedToLeave => "is asked to leave".to_owned(),
+            Event::CorosyncHangs => "has a corosync that hangs".to_owned(),
             Event::Hangs(span_ms) => format!("hangs for {span_ms} ms"),
             Event::DaemonEnded { is_in_order: true } => "ends its daemon".to_owned(),
             Event::DaemonEnded { is_in_order: false } => "loses its daemon".to_owned(),

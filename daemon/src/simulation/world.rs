@@ -31,6 +31,7 @@ pub struct Machine {
     pub speaks: Option<(u32, u32)>,
     /// A device has cut it off from its storage.
     pub is_cut_off: bool,
+    pub(super) has_hung_corosync: bool,
     /// The services that really run.
     pub(super) services: BTreeMap<String, Role>,
     /// The memo of its last daemon, until a reboot.
@@ -170,7 +171,7 @@ impl World {
     pub fn power_off(&mut self, node: u32) {
         self.record(node, Event::PowerLost);
         let machine = self.machine_mut(node);
-        machine.is_on = false;
+        (machine.is_on, machine.has_hung_corosync) = (false, false);
         machine.power_losses += 1;
         (machine.daemon, machine.remote_daemon) = (None, None);
         machine.services.clear();

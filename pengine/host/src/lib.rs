@@ -11,6 +11,8 @@ pub mod ipc;
 pub mod monitor;
 pub mod pacemaker;
 #[doc(hidden)]
+pub mod sbd;
+#[doc(hidden)]
 pub mod time_zone;
 #[cfg(feature = "users")]
 pub mod users;

@@ -1,10 +1,14 @@
 //! A node that also learns what [`NodeEvent`] can't say about corosync.
 
+use std::time::Duration;
+
 use pengine::cib::TimeZone;
 use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
-use crate::core::{ActionLogger, Attributes, Banishment, ChannelEvent, Core, CorosyncState, Now, ProcessExit, Step, Tickets};
+use crate::core::{
+    ActionLogger, Attributes, Banishment, ChannelEvent, Core, CorosyncState, Now, ProcessExit, SbdTimes, Step, Tickets,
+};
 use crate::node::{Memo, Node, NodeEffect, NodeEvent, Reliability};
 use crate::worker::StartedInstance;
 
@@ -48,12 +52,12 @@ impl Node for CorosyncNode {
         self.node.reliability(now)
     }
 
-    fn note_sbd_disks(&mut self) {
-        self.node.note_sbd_disks();
+    fn note_sbd_disks(&mut self, times: Option<SbdTimes>) {
+        self.node.note_sbd_disks(times);
     }
 
-    fn is_fit_for_sbd(&self, now: Now) -> bool {
-        self.node.is_fit_for_sbd(now)
+    fn fitness_for_sbd(&self, now: Now) -> Duration {
+        self.node.fitness_for_sbd(now)
     }
 
     fn banishment(&self) -> Option<Banishment> {

@@ -43,6 +43,8 @@ struct Connection {
     watch: Option<(CibWatch, Instant)>,
     /// Only sbd has it: the daemon's end waits for its connections.
     departure: Option<watch::Receiver<bool>>,
+    /// What sbd takes the node for, until it is told to ask again.
+    told: Option<Fitness>,
     /// sbd has read that the node is leaving, and must now lose this connection (IPC-23).
     is_finished: bool,
 }
@@ -73,8 +75,18 @@ pub(super) async fn serve(
     let channel = timeout(SEND_TIME, Channel::open(&mut stream, name, client, Grantee::Client, USUAL_SIZE)).await??;
     let caller = Caller { sender, program: UNKNOWN_PROGRAM.to_owned(), is_privileged: shared.policy.is_privileged(client.uid) };
     let (inbox, form) = (ipc::Inbox::new(LONGEST_LINE), Form::Compressing);
-    let mut connection =
-        Connection { shared, service, channel, inbox, caller, form, watch: None, departure: None, is_finished: false };
+    let mut connection = Connection {
+        shared,
+        service,
+        channel,
+        inbox,
+        caller,
+        form,
+        watch: None,
+        departure: None,
+        told: None,
+        is_finished: false,
+    };
     // The client says nothing more on the stream. It only closes it.
     let mut rest = [0; 1];
     loop {
@@ -83,14 +95,15 @@ pub(super) async fn serve(
             drop(channel);
             return stream.read(&mut rest).await.map(drop);
         }
-        let mut departure = connection.departure.as_mut().filter(|_| matches!(service, IpcService::Cib { .. }));
+        let (link, told) = (&connection.shared.sbd, connection.told);
         let next_look = connection.watch.as_ref().map(|(_, at)| *at);
         tokio::select! {
             biased;
             datagram = connection.channel.receive() => connection.take(&datagram?).await?,
             _ = stream.read(&mut rest) => break,
-            // With a long watchdog timeout, sbd's next query would come after the daemon's end.
-            Some(()) = async { departure.as_mut()?.changed().await.ok() } => {
+            // By itself, sbd would ask again only after half of the watchdog's timeout.
+            Some(()) = async { link.outdated(told?).await; Some(()) } => {
+                connection.told = None;
                 connection.deliver(0, IpcAnswer { event: Some(reminder_for_sbd()), ..IpcAnswer::default() }).await?;
             }
             () = sleep_until(next_look.unwrap_or_else(Instant::now)), if next_look.is_some() => connection.tell_changes().await?,
@@ -124,7 +137,8 @@ impl Connection {
         let answer = match (self.service, purpose) {
             (IpcService::Cib { .. }, IpcPurpose::Query) if is_sbd => {
                 self.departure.get_or_insert_with(|| self.shared.sbd.hold_departure());
-                let fitness = self.shared.sbd.fitness(&self.shared.inbox).await;
+                let fitness = self.shared.sbd.fitness().await;
+                self.told = Some(fitness);
                 self.is_finished = fitness == Fitness::Leaving;
                 Ok(answer_for_sbd(&request, fitness))
             }

@@ -115,7 +115,14 @@ fn failed<'w>(world: &'w World, entry: &Entry) -> Option<&'w Call> {
 
 /// Whether the others may take a node for lost because of an event. They wait 20 seconds at least for a daemon that hangs.
 fn loses_daemon(event: &Event) -> bool {
-    matches!(event, Event::PowerLost | Event::Fenced(..) | Event::DaemonEnded { is_in_order: false } | Event::Hangs(15_000..))
+    matches!(
+        event,
+        Event::PowerLost
+            | Event::Fenced(..)
+            | Event::DaemonEnded { is_in_order: false }
+            | Event::Hangs(15_000..)
+            | Event::CorosyncHangs
+    )
 }
 
 /// Whether an event tells of a network that is split.

@@ -107,7 +107,32 @@ fn a_short_return_of_a_lost_node_lets_the_wait_begin_anew() {
     world.cut(&[3]);
     let returned_ms = world.now;
     world.run_for(3 * RESET_MS);
-    assert!(world.calls("db", "start")[1].began_ms > returned_ms + RESET_MS + 20_000);
+    assert!(world.calls("db", "start")[1].began_ms > returned_ms + RESET_MS + world.site.pause_ms());
+    check_services(&world);
+}
+
+/// STON-5: with the times of a real site, a split costs corosync's pause once, and the configured wait.
+#[test]
+fn a_split_costs_one_pause_of_corosync() {
+    let mut world = world_at(Site { token_ms: 10_000, has_sbd: true, ..Site::of(3) }, "no-quorum-policy=freeze");
+    let reported_ms = world.now + world.site.pause_ms();
+    world.cut(&[3]);
+    world.run_for(3 * RESET_MS);
+    let waited_ms = world.calls("db", "start")[1].began_ms - reported_ms;
+    assert!((RESET_MS..RESET_MS + 6_000).contains(&waited_ms), "{waited_ms}");
+    check_services(&world);
+}
+
+/// STON-5: sbd repeats its last verdict for half a timeout if the daemon freezes just before it hears of the split.
+#[test]
+fn a_daemon_that_freezes_in_a_split_is_waited_for() {
+    let configuration = format!("{SERVICES}location db-home db 100: n3\nproperty fencing-watchdog-timeout=120s");
+    let mut world = Site { watchdog_ms: Some(120_000), has_sbd: true, ..Site::of(3) }.running(&configuration);
+    world.cut(&[3]);
+    world.run_for(world.site.pause_ms() - 100);
+    world.hang_daemon(3, 600_000);
+    world.run_for(300_000);
+    assert_eq!(world.moments(&format!("n3 {RESET}")).len(), 1);
     check_services(&world);
 }
 

@@ -9,22 +9,34 @@ const MIGRATION_THRESHOLD: usize = 3;
 const WATCHDOG_MS: u64 = 10_000;
 const QUORUM_DEVICE: Quorum = Quorum::Device(3_000);
 
-#[derive(Debug)]
+/// What fences the nodes of a cluster.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Fencing {
+    Device,
+    /// Each daemon feeds a watchdog.
+    Watchdogs,
+    /// sbd without disks does that.
+    Sbd,
+}
+
+#[derive(Debug, Clone, Copy)]
 pub struct Cluster {
     pub name: &'static str,
     nodes: u32,
     quorum: Quorum,
-    /// Watchdogs fence its nodes, and no device.
-    has_watchdogs: bool,
+    fencing: Fencing,
+    /// See [`Site::watchdog_lag_ms`].
+    pub watchdog_lag_ms: u64,
 }
 
 /// Two nodes without a quorum device can't rely on watchdogs (STON-12).
-pub static CLUSTERS: [Cluster; 5] = [
-    Cluster { name: "two", nodes: 2, quorum: Quorum::TwoNode, has_watchdogs: false },
-    Cluster { name: "qdevice", nodes: 2, quorum: QUORUM_DEVICE, has_watchdogs: false },
-    Cluster { name: "qdevice-watchdogs", nodes: 2, quorum: QUORUM_DEVICE, has_watchdogs: true },
-    Cluster { name: "three", nodes: 3, quorum: Quorum::Majority, has_watchdogs: false },
-    Cluster { name: "three-watchdogs", nodes: 3, quorum: Quorum::Majority, has_watchdogs: true },
+pub static CLUSTERS: [Cluster; 6] = [
+    Cluster::new("two", 2, Quorum::TwoNode, Fencing::Device),
+    Cluster::new("qdevice", 2, QUORUM_DEVICE, Fencing::Device),
+    Cluster::new("qdevice-watchdogs", 2, QUORUM_DEVICE, Fencing::Watchdogs),
+    Cluster::new("three", 3, Quorum::Majority, Fencing::Device),
+    Cluster::new("three-watchdogs", 3, Quorum::Majority, Fencing::Watchdogs),
+    Cluster::new("three-sbd", 3, Quorum::Majority, Fencing::Sbd),
 ];
 
 pub fn rules(script: &Script) -> Rules {
@@ -40,14 +52,28 @@ pub fn rules(script: &Script) -> Rules {
 }
 
 impl Cluster {
+    const fn new(name: &'static str, nodes: u32, quorum: Quorum, fencing: Fencing) -> Self {
+        Self { name, nodes, quorum, fencing, watchdog_lag_ms: 0 }
+    }
+
+    pub fn has_watchdogs(&self) -> bool {
+        self.fencing != Fencing::Device
+    }
+
     pub fn site(&self, script: &Script) -> Site {
-        let watchdog_ms = self.has_watchdogs.then_some(WATCHDOG_MS);
-        Site { quorum: self.quorum, watchdog_ms, has_remotes: script.has_remotes, ..Site::of(self.nodes) }
+        Site {
+            quorum: self.quorum,
+            watchdog_ms: self.has_watchdogs().then_some(WATCHDOG_MS),
+            has_sbd: self.fencing == Fencing::Sbd,
+            watchdog_lag_ms: self.watchdog_lag_ms,
+            has_remotes: script.has_remotes,
+            ..Site::of(self.nodes)
+        }
     }
 
     /// A configuration with these lines. Services are sticky, and failures expire, as in the lives.
     pub fn configuration(&self, script: &Script, lines: &[&str]) -> String {
-        let fencing = match (self.has_watchdogs, script.has_remotes) {
+        let fencing = match (self.has_watchdogs(), script.has_remotes) {
             // If two nodes fence each other, n1 wins.
             (false, _) => r#"primitive power stonith:fence_power params pcmk_host_check=none pcmk_delay_base="n1:2s""#,
             (true, false) => "property fencing-watchdog-timeout=-1",

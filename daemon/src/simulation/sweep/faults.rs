@@ -24,6 +24,8 @@ pub enum Fault {
     CrashOfAll,
     /// The daemon dies, and stays away.
     Kill(u32),
+    /// The node doesn't learn that the others have lost it. Only its watchdog stops its services.
+    CorosyncHangs(u32),
     /// This node reaches no other.
     Split(u32),
     SplitOfAll,
@@ -49,6 +51,7 @@ impl fmt::Display for Fault {
             Self::Crash(node) => ("crash", vec![*node]),
             Self::CrashOfAll => ("crash-all", vec![]),
             Self::Kill(node) => ("kill", vec![*node]),
+            Self::CorosyncHangs(node) => ("corosync-hangs", vec![*node]),
             Self::Split(node) => ("split", vec![*node]),
             Self::SplitOfAll => ("split-all", vec![]),
             Self::PartialDelivery(nodes) => ("reaches-only", nodes.clone()),
@@ -79,6 +82,7 @@ impl Fault {
             &Self::Crash(node) => world.crash_daemon(node),
             Self::CrashOfAll => world.nodes().for_each(|node| world.crash_daemon(node)),
             &Self::Kill(node) => world.kill_daemon(node),
+            &Self::CorosyncHangs(node) => world.hang_corosync(node),
             &Self::Split(node) => world.cut(&[node]),
             Self::SplitOfAll => world.nodes().for_each(|node| world.cut(&[node])),
             Self::PartialDelivery(nodes) => {
@@ -134,6 +138,9 @@ pub fn before(world: &World, step: Step) -> Vec<Fault> {
 pub fn anywhere(world: &World) -> Vec<Fault> {
     let mut faults: Vec<Fault> = world.places().flat_map(|node| of_node(world, node)).collect();
     faults.push(Fault::Blackout);
+    if world.site.watchdog_ms.is_some() {
+        faults.extend(world.nodes().filter(|&node| !world.corosync.members(node).is_empty()).map(Fault::CorosyncHangs));
+    }
     if world.nodes().filter(|&node| world.has_daemon(node)).count() > 1 {
         faults.push(Fault::CrashOfAll);
     }

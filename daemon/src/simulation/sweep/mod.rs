@@ -104,6 +104,8 @@ fn named_scripts() -> Vec<&'static Script> {
 
 struct Sweep {
     selection: Selection,
+    /// Whether a fault is tried at all.
+    has_fault: fn(&Fault) -> bool,
     /// Each thread passes all first faults in the same order, and takes the next one that no other has taken.
     taken: AtomicU64,
     cases: AtomicU64,
@@ -112,6 +114,22 @@ struct Sweep {
 }
 
 impl Sweep {
+    fn new(selection: Selection, has_fault: fn(&Fault) -> bool) -> Self {
+        Self { selection, has_fault, taken: 0.into(), cases: 0.into(), failures: Mutex::default() }
+    }
+
+    /// Returns the number of cases, and the names of those that have failed.
+    fn run(&self, scripts: &[&'static Script], clusters: &[Cluster]) -> (u64, BTreeSet<String>) {
+        let walk_all = || {
+            let mut walk = Walk { sweep: self, passed: 0 };
+            scripts.iter().for_each(|script| clusters.iter().for_each(|&cluster| walk.play(script, cluster)));
+        };
+        scope(|scope| (0..available_parallelism().map_or(1, usize::from)).for_each(|_| drop(scope.spawn(walk_all))));
+        let (cases, failures) = (self.cases.load(Relaxed), self.failures.lock().unwrap().clone());
+        println!("{cases} cases, of which {} have failed", failures.len());
+        (cases, failures)
+    }
+
     fn note_failure(&self, name: &str, panic: &(dyn Any + Send)) {
         let reason = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
         if self.failures.lock().unwrap().insert(name.to_owned()) {
@@ -129,7 +147,7 @@ struct Walk<'s> {
 
 impl Walk<'_> {
     /// Plays a script without a fault, and tries the selected faults on the way.
-    fn play(&mut self, script: &'static Script, cluster: &'static Cluster) {
+    fn play(&mut self, script: &'static Script, cluster: Cluster) {
         let name = format!("{} {}", script.name, cluster.name);
         if matches!(self.sweep.selection, Selection::Case(_)) && !self.sweep.selection.has(&name, 0) {
             return;
@@ -149,10 +167,11 @@ impl Walk<'_> {
 
     /// Takes the steps up to the repair, and tries further faults on the way.
     fn follow(&mut self, run: &mut Run) {
-        let goes_deeper = run.faults.len() < self.sweep.selection.depth();
+        let (goes_deeper, has_fault) = (run.faults.len() < self.sweep.selection.depth(), self.sweep.has_fault);
         while let Some((step, faults)) = run.next_step() {
+            let meant = faults.iter().filter(|fault| (has_fault)(fault));
             // Before its detour, a run is the same as the one without it.
-            for fault in faults.iter().filter(|_| goes_deeper && run.world.chance.untried().is_some()) {
+            for fault in meant.filter(|_| goes_deeper && run.world.chance.untried().is_some()) {
                 if self.sweep.selection.has(&run.name_with(fault, None), run.faults.len()) && self.is_ours(run) {
                     for detour in self.try_fault(run, fault, None) {
                         if self.sweep.selection.has_detour(&run.name_with(fault, Some(detour))) {
@@ -208,14 +227,8 @@ fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool) {
     if scripts.is_empty() {
         return println!("skipped: the pairs of the scripts in PENGINE_SCRIPTS belong to the other test of pairs");
     }
-    let sweep = Sweep { selection, taken: 0.into(), cases: 0.into(), failures: Mutex::default() };
-    let walk_all = || {
-        let mut walk = Walk { sweep: &sweep, passed: 0 };
-        scripts.iter().for_each(|script| CLUSTERS.iter().for_each(|cluster| walk.play(script, cluster)));
-    };
-    scope(|scope| (0..available_parallelism().map_or(1, usize::from)).for_each(|_| drop(scope.spawn(walk_all))));
-    let (cases, failures) = (sweep.cases.into_inner(), sweep.failures.into_inner().unwrap());
-    println!("{cases} cases, of which {} have failed", failures.len());
+    let sweep = Sweep::new(selection, |_| true);
+    let (cases, failures) = sweep.run(&scripts, &CLUSTERS);
     if let Some(name) = failures.iter().min_by_key(|name| name.matches(':').count()) {
         let profile = if text_in("PENGINE_SWEEP").is_some() { " --profile soak" } else { "" };
         panic!("this prints a trace: PENGINE_CASE='{name}' cargo test{profile} -p pengined --lib sweep::single -- --show-output");
@@ -240,4 +253,20 @@ fn all_pairs_of_faults_do_no_harm_to_a_change_or_a_fencing() {
 #[test]
 fn sampled_pairs_of_faults_do_no_harm_to_the_other_scripts() {
     sweep(Selection::of(&[2_000, 300], &[8, 220], 1), |script| !WITH_ALL_PAIRS.contains(&script.name));
+}
+
+/// STON-5: a node that never learns of its loss is down before its service starts elsewhere. A few seconds less would not do.
+#[test]
+fn the_wait_for_a_watchdog_is_long_enough_and_no_longer() {
+    let script = SCRIPTS.iter().find(|script| script.name == "change").unwrap();
+    for &cluster in CLUSTERS.iter().filter(|cluster| cluster.has_watchdogs()) {
+        let failures = |watchdog_lag_ms| {
+            let mut cluster = cluster;
+            cluster.watchdog_lag_ms = watchdog_lag_ms;
+            let all = Selection::Share { faults: vec![1], detours: 1 };
+            Sweep::new(all, |fault| *fault == Fault::CorosyncHangs(1)).run(&[script], &[cluster]).1
+        };
+        assert_eq!(failures(0), BTreeSet::new());
+        assert!(!failures(7_000).is_empty(), "{} would be safe with a wait that is 7 s shorter", cluster.name);
+    }
 }

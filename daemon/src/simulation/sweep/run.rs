@@ -40,7 +40,7 @@ pub struct Run {
     pub world: World,
     pub faults: Vec<Fault>,
     script: &'static Script,
-    cluster: &'static Cluster,
+    cluster: Cluster,
     answer: Answer,
     /// The place of the script's first call in [`World::all_calls`].
     first_call: usize,
@@ -51,7 +51,7 @@ pub struct Run {
 }
 
 impl Run {
-    pub fn begin(script: &'static Script, cluster: &'static Cluster) -> Self {
+    pub fn begin(script: &'static Script, cluster: Cluster) -> Self {
         let mut world = cluster.site(script).off(&cluster.configuration(script, script.lines));
         let name = format!("{} {}", script.name, cluster.name);
         (world.chance, world.title) = (Box::new(Enumerated::default()), name.clone());

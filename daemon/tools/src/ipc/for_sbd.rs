@@ -23,9 +23,10 @@ pub enum Fitness {
 /// Answers sbd's query for the CIB.
 #[must_use]
 pub fn answer_for_sbd(request: &IpcRequest, fitness: Fitness) -> IpcAnswer {
-    let (join, expected) = match fitness {
-        Fitness::Fit | Fitness::Leaving => ("member", "member"),
-        Fitness::Unfit => ("pending", "down"),
+    // sbd gives up an offline node at once. It would take a pending one, or a lost quorum, for a passing state.
+    let (is_member, daemon, join) = match fitness {
+        Fitness::Fit | Fitness::Leaving => ("true", "online", "member"),
+        Fitness::Unfit => ("false", "offline", "down"),
     };
     // sbd looks for its host name, which may differ from the name of the node.
     let mut names = vec![request.node.clone(), crate::session::host_name()];
@@ -33,7 +34,7 @@ pub fn answer_for_sbd(request: &IpcRequest, fitness: Fitness) -> IpcAnswer {
     let (mut nodes, mut states, now) = (String::new(), String::new(), real_now().to_string());
     for (id, name) in ["1", "2"].into_iter().zip(&names) {
         nodes += &element("node", &[("id", id), ("uname", name)], "");
-        let state = [("id", id), ("uname", name), ("in_ccm", "true"), ("crmd", "online"), ("join", join), ("expected", expected)];
+        let state = [("id", id), ("uname", name), ("in_ccm", is_member), ("crmd", daemon), ("join", join), ("expected", join)];
         let shutdown = element("nvpair", &[("id", &format!("shutdown-{id}")), ("name", "shutdown"), ("value", &now)], "");
         let set = element("instance_attributes", &[("id", &format!("status-{id}"))], &shutdown);
         let attributes = (fitness == Fitness::Leaving).then(|| element("transient_attributes", &[("id", id)], &set));

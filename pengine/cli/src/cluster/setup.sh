@@ -74,6 +74,8 @@ echo "remote-hosts=$(ss -Htn state established sport = "${port:-3121}" | wc -l)"
 sbd_setting() { setting "$1" /etc/default/sbd /etc/sysconfig/sbd; }
 disks=$(sbd_setting SBD_DEVICE)
 echo "sbd-disks=$disks"
+echo "sbd-options=$(sbd_setting SBD_OPTS)"
+echo "selinux-enforcing=$(cat /sys/fs/selinux/enforce)"
 echo "sbd-pacemaker=$(sbd_setting SBD_PACEMAKER)"
 if [ -n "$disks" ]; then
   timeout 20 sbd -d "${disks%%;*}" dump </dev/null | sed -n 's/^Timeout (\(watchdog\|msgwait\)) *: /sbd-\1-s=/p'

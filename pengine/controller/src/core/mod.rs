@@ -80,6 +80,7 @@ pub use corosync::{CorosyncState, HEARTBEAT_MS};
 pub(crate) use document::configuration_text;
 pub use document::{DAEMON, Document, Draft, Primitives, base_name, section};
 pub use event::*;
+pub use fencing::reset_times::SbdTimes;
 pub(crate) use fencing::split_fencing_key;
 pub use fencing::{ASK_AUTOMATIC, Banishment, HISTORY_SECTION, IS_AUTOMATIC, WATCHDOG_AGENT, lists, watchdog_problem};
 pub use journal::NO_TRANSITION;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::shared::KeptState;
-use super::{CorosyncState, SharedState};
+use super::{CorosyncState, SbdTimes, SharedState};
 
 /// What a new coordinator takes over.
 #[derive(Debug, Default)]
@@ -21,6 +21,8 @@ pub struct Takeover {
     pub awaits_daemons: bool,
     /// Some nodes are too old to run remote nodes, or were built without them.
     pub lacks_remotes: bool,
+    /// Since when none of the nodes has been in contact with any other node, in milliseconds. None if that is unknown.
+    pub last_contact_ms: Option<u64>,
 }
 
 /// What a node says about itself when a term begins.
@@ -36,6 +38,9 @@ pub struct NodeDetails {
     /// What its last daemon had noted before it crashed, until the node has that again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kept: Option<KeptState>,
+    /// The timeouts of its sbd, if that has disks and they could be read.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sbd_times: Option<SbdTimes>,
 }
 
 /// The state in which a node joins (NODE-38).

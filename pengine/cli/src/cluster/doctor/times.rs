@@ -3,6 +3,7 @@
 use pengine::cib::{NextChange, Options, RuleInput, parse_bool, parse_interval_ms};
 use pengine::fencing::FenceSetup;
 use pengine::{Cib, Settings, Snapshot};
+use pengine_controller::core::SbdTimes;
 
 use super::super::super::real_now;
 use super::super::handover::Manager;
@@ -105,11 +106,8 @@ fn of_sbd(setup: &Setup, cib: &Cib) -> Vec<String> {
         problems.push("the header of sbd's first disk can't be read".to_owned());
         return problems;
     };
-    if wait_s <= watchdog_s {
-        problems.push(format!(
-            "sbd's msgwait ({wait_s} s) isn't above its watchdog's timeout ({watchdog_s} s), so fencing can be reported as successful before the node has reset. Increase msgwait"
-        ));
-    }
+    let delay_s = pengine_host::sbd::Options::parse(setup.text("sbd-options")).delay_s();
+    problems.extend(SbdTimes { watchdog_s, message_wait_s: wait_s, delay_s }.short_message_wait().map(|short| short.to_string()));
     let short = sbd_timeouts(cib).into_iter().filter(|&(_, timeout_ms)| timeout_ms <= wait_s * 1000);
     problems.extend(
         short.map(|(id, ms)| {
@@ -208,7 +206,8 @@ mod tests {
             "sbd-active=active, sbd-disks=a, sbd-pacemaker=yes, sbd-watchdog-s=15, sbd-msgwait-s=30",
             &[
                 ("sbd-pacemaker=no", "losing one disk"),
-                ("sbd-msgwait-s=15", "before the node has reset"),
+                ("sbd-msgwait-s=20", "before a fenced node has reset"),
+                ("sbd-options=-I 20", "may need 45 s"),
                 ("sbd-msgwait-s=60", "fencing by disks times out"),
             ],
         );

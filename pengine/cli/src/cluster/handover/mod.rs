@@ -159,6 +159,9 @@ impl<'a> Handover<'a> {
             let idle = (!setup.is_active(self.from.unit())).then(|| format!("{} doesn't run", self.from.unit()));
             let others = if self.is_restart() { Vec::new() } else { obstacles::on_machine(setup, self.to) };
             found.extend(idle.into_iter().chain(others).map(|obstacle| format!("{}: {obstacle}", member.name)));
+            if let Some(risk) = obstacles::risk_on_machine(setup, self.to).filter(|_| !self.is_restart()) {
+                print_line(&format!("Warning: {}: {risk}", member.name))?;
+            }
         }
         if self.runs_everywhere(self.from) {
             let cib = self.from.cib(HERE)?;

@@ -62,6 +62,14 @@ pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {
     missing.into_iter().chain(old).chain(sbd).chain(dlm).chain(options).collect()
 }
 
+/// What may go wrong on a machine, but can't be found out before the handover.
+pub(super) fn risk_on_machine(setup: &Setup, next: Manager) -> Option<&'static str> {
+    (next == Manager::Pengined && setup.is_active("sbd") && setup.number("selinux-enforcing") == Some(1)).then_some(
+        "SELinux is enforcing, and its policy may not let sbd talk to pengined. Without disks, pengined would then not start; with \
+         disks, losing them would reset the node. Run 'semanage permissive -a sbd_t' first, and look for denials afterwards",
+    )
+}
+
 /// Why a cluster node couldn't connect to the remote nodes after the handover.
 pub(super) fn on_host(setup: &Setup, cib: &Cib) -> Option<&'static str> {
     let has_no_key = setup.text("remote-key").is_empty();
@@ -95,6 +103,15 @@ mod tests {
         assert_eq!([count("pengined-version=0.1.1"), count("pengined-version=0.1.2\nsbd-active=active")], [1, 0]);
         let broken = "dlm-missing-library=libstonithd.so.26";
         assert_eq!([count(broken), count(&format!("{broken}\ndlm-helper-replaceable=yes"))], [1, 0]);
+    }
+
+    #[test]
+    fn sbd_under_selinux_is_a_risk() {
+        let is_risky = |setup: &str, next| risk_on_machine(&Setup::parse(setup), next).is_some();
+        let both = "sbd-active=active\nselinux-enforcing=1";
+        assert!(is_risky(both, Manager::Pengined) && !is_risky(both, Manager::Pacemaker));
+        assert!(!is_risky("sbd-active=active\nselinux-enforcing=0", Manager::Pengined));
+        assert!(!is_risky("selinux-enforcing=1", Manager::Pengined));
     }
 
     #[test]

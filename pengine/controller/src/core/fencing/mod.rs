@@ -11,6 +11,7 @@ pub(super) mod permission;
 mod procedure;
 mod record;
 pub(super) mod requests;
+pub(super) mod reset_times;
 pub(super) mod self_reset;
 pub(super) mod steps;
 #[cfg(test)]

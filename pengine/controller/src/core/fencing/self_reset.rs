@@ -4,7 +4,7 @@
 //!
 //! Each node tells its watchdog's timeout when a term is agreed on. The others remember it after they have lost the node.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::fencing::{FenceSetup, UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogObstacle, watchdog_timeout_ms};
 use pengine::{Cib, Settings};
@@ -12,6 +12,7 @@ use pengine_control::Happening;
 
 use super::attempt::Step;
 use super::procedure::{Activity, Fencing};
+use super::reset_times::{ShortMessageWait, after_last_contact_ms, after_report_ms};
 use super::steps::{command_step, fencing_timeout_ms};
 use super::{Fencer, fence_setup};
 use crate::core::context::Context;
@@ -116,6 +117,11 @@ pub(in crate::core) fn useless_watchdogs(context: &Context) -> Vec<UselessWatchd
     if context.members.has_watchdog() { fence_setup(context).useless_watchdogs() } else { Vec::new() }
 }
 
+/// What is wrong with the `msgwait` of the online nodes' sbd (STON-14).
+pub(in crate::core) fn short_message_waits(context: &Context) -> BTreeSet<ShortMessageWait> {
+    context.members.details().values().filter_map(|details| details.sbd_times?.short_message_wait()).collect()
+}
+
 /// Fails if a change of the configuration would make the daemon of an online node end.
 pub(in crate::core) fn check_watchdogs(context: &Context, changed: &Cib) -> Result<(), Rejection> {
     let problem =
@@ -203,6 +209,14 @@ pub(super) fn reset_time_ms(context: &Context, target: &str) -> Result<u64, Stri
         return Err("this partition has no quorum, so a lost node might be in a partition that has quorum".to_owned());
     }
     let corosync = context.members.corosync().cloned().unwrap_or_default();
-    let least_ms = watchdog_timeout_ms(context.document.cib(), context.now.epoch_s).unwrap_or(0);
-    Ok(least_ms.max(2 * watchdog_ms + corosync.connected_ms()))
+    let configured_ms = watchdog_timeout_ms(context.document.cib(), context.now.epoch_s).filter(|&ms| ms > 0);
+    let mut nodes = context.members.online().members.iter().map(|member| member.name.as_str()).chain([target]);
+    let needed_ms = if nodes.all(|node| context.shared.fencing.daemon(node).is_some_and(|daemon| daemon.tells_sbd_at_once)) {
+        let passed_ms = context.members.last_contact_ms(target).map_or(0, |at_ms| context.now.monotonic_ms.saturating_sub(at_ms));
+        // Only corosync's pause is taken off, so a mistake about the last contact can't cost more than that.
+        after_last_contact_ms(&corosync, watchdog_ms) - passed_ms.min(corosync.pause_ms())
+    } else {
+        after_report_ms(&corosync, watchdog_ms)
+    };
+    Ok(needed_ms.max(configured_ms.unwrap_or(2 * watchdog_ms)))
 }

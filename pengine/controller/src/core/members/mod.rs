@@ -29,6 +29,9 @@ pub(super) struct Members {
     awaits_daemons: bool,
     /// See [`Takeover::lacks_remotes`].
     lacks_remotes: bool,
+    /// See [`Takeover::last_contact_ms`].
+    #[serde(skip)]
+    last_contact_ms: Option<u64>,
     /// Since when there has been no quorum, in milliseconds. None if there was quorum since the daemon was started.
     without_quorum_since: Option<u64>,
     /// The nodes that want to leave the cluster.
@@ -50,6 +53,7 @@ impl Members {
             keeps_pending_entries: takeover.keeps_pending_entries,
             awaits_daemons: takeover.awaits_daemons,
             lacks_remotes: takeover.lacks_remotes,
+            last_contact_ms: takeover.last_contact_ms,
             without_quorum_since,
             leaving: BTreeSet::new(),
             departed: BTreeSet::new(),
@@ -124,8 +128,15 @@ impl Members {
         self.leaves_services
     }
 
+    /// Since when a node has had no contact with a partition that has quorum, in milliseconds. None if that is unknown.
+    pub fn last_contact_ms(&self, node: &str) -> Option<u64> {
+        self.last_contact_ms.filter(|_| !self.details.contains_key(node))
+    }
+
     /// Sets the members. One that has departed doesn't count until it was really gone.
     pub fn set_online(&mut self, mut membership: Membership) {
+        // While this partition has no quorum, the other nodes may have it.
+        self.last_contact_ms.take_if(|_| !membership.quorum);
         self.departed.retain(|node| membership.has(node));
         membership.members.retain(|member| !self.departed.contains(&member.name));
         self.online = membership;

@@ -37,6 +37,9 @@ pub struct JoinedDaemon {
     pub has_watchdog: bool,
     /// No service ran on its node.
     pub runs_nothing: bool,
+    /// It doesn't wait for sbd's next query when its node becomes unfit (IPC-21). Versions before 0.1.3 do.
+    #[serde(default)]
+    pub tells_sbd_at_once: bool,
 }
 
 /// A change of what all nodes know about fencing.

@@ -79,6 +79,12 @@ pub(in crate::core) struct Bench<C> {
     pub runs: BTreeMap<&'static str, &'static str>,
     pub watchdog_ms: Option<u64>,
     pub corosync: CorosyncState,
+    /// The nodes with a version before 0.1.3.
+    pub old_nodes: &'static [&'static str],
+    /// What all nodes say about themselves.
+    pub details: NodeDetails,
+    /// For how many milliseconds corosync has paused before each term.
+    pub pause_ms: u64,
 }
 
 impl<C: Coordinator> Bench<C> {
@@ -104,7 +110,19 @@ impl<C: Coordinator> Bench<C> {
         let now = Now { monotonic_ms: 0, epoch_s: 1_700_000_000 };
         let core = C::take_over(settings("n1"), Document::new(cib).unwrap(), ResumeState::default(), Takeover::default(), now);
         let corosync = CorosyncState { has_exclusive_quorum: true, ..CorosyncState::default() };
-        Self { core, now, term: 0, open: Vec::new(), replies: Vec::new(), runs: BTreeMap::new(), watchdog_ms: None, corosync }
+        Self {
+            core,
+            now,
+            term: 0,
+            open: Vec::new(),
+            replies: Vec::new(),
+            runs: BTreeMap::new(),
+            watchdog_ms: None,
+            corosync,
+            old_nodes: &[],
+            details: NodeDetails::default(),
+            pause_ms: 0,
+        }
     }
 
     /// Begins a term of these nodes. The first of them coordinates.
@@ -117,15 +135,19 @@ impl<C: Coordinator> Bench<C> {
         self.open.retain(|command| nodes.contains(&command.node.as_str()));
         let daemon = |node: &&str| {
             let run = self.runs.get(node).unwrap_or(node).to_string();
-            (node.to_string(), JoinedDaemon { run, boot: None, has_watchdog: self.watchdog_ms.is_some(), runs_nothing: true })
+            let (has_watchdog, tells_sbd_at_once) = (self.watchdog_ms.is_some(), !self.old_nodes.contains(node));
+            (node.to_string(), JoinedDaemon { run, boot: None, has_watchdog, runs_nothing: true, tells_sbd_at_once })
         };
         shared.fencing.note_joins(nodes.iter().map(daemon).collect(), &[].into());
         let watchdogs = nodes.iter().filter_map(|node| Some((node.to_string(), self.watchdog_ms?))).collect();
         let transitions = self.core.transitions();
         let resume =
             ResumeState { term: self.term, open_commands: self.open.clone(), watchdogs, transitions, ..ResumeState::default() };
-        let details = nodes.iter().map(|node| (node.to_string(), NodeDetails::default())).collect();
-        let takeover = Takeover { shared, nodes: details, corosync: Some(self.corosync.clone()), ..Takeover::default() };
+        let details = nodes.iter().map(|node| (node.to_string(), self.details.clone())).collect();
+        let last_contact_ms = Some(self.now.monotonic_ms);
+        self.now.monotonic_ms += self.pause_ms;
+        let takeover =
+            Takeover { shared, nodes: details, corosync: Some(self.corosync.clone()), last_contact_ms, ..Takeover::default() };
         self.core = C::take_over(settings(nodes[0]), self.context().document.clone(), resume, takeover, self.now);
         let members = nodes.iter().map(|node| Member { name: node.to_string(), id: node[1..].to_owned() }).collect();
         self.handle(CoreInput::MembershipChanged(Membership { members, quorum: nodes.len() > 1 }));
@@ -250,9 +272,9 @@ pub fn fence(node: &str, action: FenceAction) -> Ask {
     Ask::Fence(FenceRequest { node, action, enough_since: None, timeout_s: None, delay_s: 0, client })
 }
 
-/// How long the cluster waits for a watchdog.
+/// How long the cluster waits for a watchdog if it can't take off a pause of corosync.
 pub fn reset_ms() -> u64 {
-    2 * WATCHDOG_MS + CorosyncState::default().connected_ms()
+    (2 * WATCHDOG_MS).max(CorosyncState::default().connected_ms() + 5_000 + WATCHDOG_MS)
 }
 
 /// Keeps these devices running on n1, so that it is their first caller.

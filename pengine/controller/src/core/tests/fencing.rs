@@ -233,6 +233,19 @@ fn the_option_needs_a_watchdog_on_each_node_that_it_covers() {
     assert!(matches!(&reply, Answer::Refused(Rejection::Mistake(reason)) if reason.contains("--watchdog")), "{reply:?}");
 }
 
+/// STON-14: the status names a `msgwait` that is too short, once for all nodes.
+#[test]
+fn a_short_msgwait_is_a_problem() {
+    for (message_wait_s, count) in [(35, 1), (60, 0)] {
+        let mut bench = Bench::with_power(&[]);
+        bench.details.sbd_times = Some(crate::core::SbdTimes { watchdog_s: 30, message_wait_s, delay_s: 0 });
+        bench.begin_term(&["n1", "n2", "n3"]);
+        let problems =
+            bench.core.overview().verdict().problems().filter(|issue| issue.what.to_string().contains("msgwait")).count();
+        assert_eq!(problems, count);
+    }
+}
+
 /// STON-14: beside sbd's disks the option is harmless while a device can fence. The status and each change know when it isn't.
 #[test]
 fn a_node_without_a_watchdog_needs_a_device() {

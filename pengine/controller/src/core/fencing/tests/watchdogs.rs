@@ -30,6 +30,25 @@ fn a_lost_node_counts_as_fenced_after_the_wait() {
     assert_eq!(after_loss(cluster(&limited, "")), "unclean");
 }
 
+/// STON-5: corosync's pause counts once, unless a node would tell sbd late, or the lost one may have had quorum since.
+#[test]
+fn the_wait_counts_from_the_last_contact() {
+    let wait_s = |configured: &str, old_nodes, terms: &[&[&str]]| {
+        let cib = configuration(&[(BY_WATCHDOG.0, configured), OPTIONS[1]], WEB, "");
+        let mut bench = Bench::before_start(&cib);
+        (bench.watchdog_ms, bench.old_nodes, bench.pause_ms) = (Some(10_000), old_nodes, 22_000);
+        (bench.corosync.token_ms, bench.corosync.consensus_ms) = (10_000, 12_000);
+        terms.iter().for_each(|nodes| bench.begin_term(nodes));
+        (1..200).find(|_| {
+            bench.wait(1_000);
+            bench.state("n3") == "down"
+        })
+    };
+    let split: &[&[&str]] = &[&["n1", "n2", "n3"], &["n1", "n2"]];
+    assert_eq!([wait_s("-1", &[], split), wait_s("50s", &[], split)], [Some(35), Some(50)]);
+    assert_eq!([wait_s("-1", &["n3"], split), wait_s("-1", &["n2"], split), wait_s("-1", &[], &split[1..])], [Some(62); 3]);
+}
+
 /// STON-7: a node that comes back in time is left on. It has fed its watchdog, so the next wait begins anew.
 #[test]
 fn a_return_ends_the_wait() {
