@@ -52,6 +52,7 @@ def enable_sbd(cluster: Cluster, settings: str = "") -> None:
 
 def enable_sbd_with_disk(cluster: Cluster) -> str:
     """Return the configuration of the fencing. If the nodes fence each other, alice wins."""
+    # This is shorter than we advise, so that only an sbd which is told at once resets its node in time.
     message_wait = WATCHDOG_TIMEOUT_S + 5
     cluster.alice.run(f"sbd -d {DISK}sbd -1 {WATCHDOG_TIMEOUT_S} -4 {message_wait} create")
     enable_sbd(cluster, f"SBD_DEVICE={DISK}sbd")

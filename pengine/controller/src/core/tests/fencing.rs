@@ -213,7 +213,8 @@ fn all_devices_that_cut_off_have_to_unfence() {
 fn services_start_without_a_device_and_an_unseen_node() {
     let mut bench = Bench::with_watchdogs(&configuration(&[BY_WATCHDOG, ("dc-deadtime", "0")], WEB, ""), &["n1", "n2"]);
     assert_eq!(bench.context().document.named_option(&["have-watchdog"]), Some("true"));
-    bench.wait(reset_ms() - 1_000);
+    // Nobody knows its version, so it may tell sbd late.
+    bench.wait(2 * WATCHDOG_MS + bench.corosync.connected_ms() - 1_000);
     assert_eq!(bench.core.overview().status().resources[0].role, "Stopped");
     bench.wait(2_000);
     assert_eq!(bench.core.overview().status().resources[0].role, "Started");

@@ -34,7 +34,7 @@ fn a_lost_node_counts_as_fenced_after_the_wait() {
 #[test]
 fn the_wait_counts_from_the_last_contact() {
     let wait_s = |configured: &str, old_nodes, terms: &[&[&str]]| {
-        let cib = configuration(&[(BY_WATCHDOG.0, configured), OPTIONS[1]], WEB, "");
+        let cib = configuration(&[(BY_WATCHDOG.0, configured), OPTIONS[1], ("dc-deadtime", "0")], WEB, "");
         let mut bench = Bench::before_start(&cib);
         (bench.watchdog_ms, bench.old_nodes, bench.pause_ms) = (Some(10_000), old_nodes, 22_000);
         (bench.corosync.token_ms, bench.corosync.consensus_ms) = (10_000, 12_000);
