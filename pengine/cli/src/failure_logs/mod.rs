@@ -9,6 +9,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use pengine::agent::SecretNames;
+use pengine::cib::storable::plain;
 use pengine::explain::Diagnosis;
 use pengine::{Cib, Masks};
 use pengine_control::{ClueSource, Evidence};
@@ -83,7 +84,8 @@ pub(super) fn evidence(diagnosis: &Diagnosis, cib: &Cib, logs: &[(PathBuf, Strin
         ((evidence.began, evidence.ended), evidence.from_logs) = (failure.span, true);
         for (path, lines) in failure.lines_in(logs) {
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-            let mut found = clues(&ClueSource::File { path: name }, lines.iter().map(|line| masks.hide(line)).collect());
+            let mut found =
+                clues(&ClueSource::File { path: plain(&name) }, lines.iter().map(|line| masks.hide(&plain(line))).collect());
             // Reports have the same line in several logs.
             found.retain(|clue| {
                 !evidence.clues.iter().any(|known| known.text.split_whitespace().eq(clue.text.split_whitespace()))

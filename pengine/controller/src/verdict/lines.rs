@@ -1,6 +1,5 @@
 //! Chooses the few lines of a text that most likely tell a cause.
 
-use pengine::cib::storable::is_unprintable;
 use pengine_control::{Clue, ClueSource};
 
 /// How many lines are shown of one source.
@@ -64,18 +63,13 @@ pub fn is_alarming(line: &str) -> bool {
     weight(line) > 0
 }
 
-/// The weightiest distinct lines, in their order. They must be masked already. A cause comes before its effects, so the first of equal
-/// weight count. If nothing looks wrong, the last lines show how far the service has come.
+/// The weightiest distinct lines, in their order. They must be cleaned and masked already. A cause comes before its effects, so the first
+/// of equal weight count. If nothing looks wrong, the last lines show how far the service has come.
 #[must_use]
 pub fn clues(source: &ClueSource, lines: Vec<String>) -> Vec<Clue> {
     let mut distinct: Vec<(String, String)> = Vec::new();
     for line in lines {
-        let text: String = line
-            .trim()
-            .chars()
-            .map(|letter| if letter == '\t' { ' ' } else { letter })
-            .filter(|&letter| !is_unprintable(letter))
-            .collect();
+        let text = line.trim().replace('\t', " ");
         let own = shape(&text);
         match distinct.iter_mut().rev().take(RECENT).find(|(known, _)| *known == own) {
             Some((_, earlier)) => *earlier = text,

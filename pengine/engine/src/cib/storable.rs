@@ -36,6 +36,39 @@ pub fn is_unprintable(letter: char) -> bool {
     letter.is_control() || is_forbidden(letter)
 }
 
+/// A text without the escape sequences of terminals and without invisible characters. Line feeds and tabs stay.
+#[must_use]
+pub fn plain(text: &str) -> String {
+    let (mut plain, mut letters) = (String::with_capacity(text.len()), text.chars());
+    while let Some(letter) = letters.next() {
+        if letter == '\x1b' {
+            letters = after_escape(letters.as_str()).chars();
+        } else if matches!(letter, '\n' | '\t') || !is_unprintable(letter) && !is_invisible(letter) {
+            plain.push(letter);
+        }
+    }
+    plain
+}
+
+/// Characters without width, and those that change the direction of writing.
+fn is_invisible(letter: char) -> bool {
+    matches!(letter, '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
+}
+
+/// Skips the rest of a sequence for colours and movements, for a title or a link, or for a character set. Anything else stays, because
+/// it may be the beginning of a secret.
+fn after_escape(text: &str) -> &str {
+    let rest = if let Some(control) = text.strip_prefix('[') {
+        control.trim_start_matches(|letter| matches!(letter, ' '..='?')).strip_prefix(|letter| matches!(letter, '@'..='~'))
+    } else if let Some(command) = text.strip_prefix(']') {
+        let end = command.trim_start_matches(|letter: char| !letter.is_control());
+        end.strip_prefix('\x07').or_else(|| end.strip_prefix("\x1b\\"))
+    } else {
+        text.strip_prefix("(B")
+    };
+    rest.unwrap_or(text)
+}
+
 /// Returns a text as it is after writing and reading it: with U+FFFD for each character that XML forbids.
 #[must_use]
 pub fn as_stored(text: &str) -> Cow<'_, str> {

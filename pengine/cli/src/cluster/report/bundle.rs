@@ -7,6 +7,7 @@ use std::time::UNIX_EPOCH;
 use bzip2::Compression;
 use bzip2::write::BzEncoder;
 use pengine::agent::SecretNames;
+use pengine::cib::storable::plain;
 use pengine::history::ActionLog;
 use pengine::{Cib, Masks};
 use pengine_host::files::{GzipPacker, ReadError};
@@ -89,7 +90,7 @@ impl Bundle {
             archive.append_data(&mut header, root.join(path), bytes)
         };
         for (path, text) in &self.texts {
-            match if path.ends_with(CIB) { masked(&mut masks, Ok(text.clone())) } else { Ok(masks.hide(text)) } {
+            match if path.ends_with(CIB) { masked(&mut masks, Ok(text.clone())) } else { Ok(masks.hide(&plain(text))) } {
                 Ok(text) => append(path, now, text.as_bytes())?,
                 Err(reason) => left_out.push(omission(path, &reason)),
             }
