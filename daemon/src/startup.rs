@@ -30,7 +30,10 @@ use crate::disk::{
     RuntimeWriter, Store,
 };
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
-use crate::executor::{AlertRunner, Executor, ExecutorSettings, KEEPER_ARGUMENT, Sharing, keep_agent};
+use crate::executor::{
+    AlertRunner, Executor, ExecutorSettings, KEEPER_ARGUMENT, READER_ARGUMENT, Sharing, keep_agent, read_service_files,
+    running_program,
+};
 use crate::inbox::Inbox;
 use crate::membership::{self, InputSource, Standalone};
 #[cfg(feature = "corosync")]
@@ -116,18 +119,20 @@ pub fn run(words: &[OsString]) -> ExitCode {
     run_with_keeper(words, None)
 }
 
-/// Like [`run`], for the program `pengined`, which also starts itself as the keeper of agents.
+/// Like [`run`], for the program `pengined`, which also starts itself as the keeper of agents and the reader of services' files.
 #[doc(hidden)]
 #[must_use]
 pub fn main(words: &[OsString]) -> ExitCode {
     if matches!(words, [_, word] if word == KEEPER_ARGUMENT) {
         return if keep_agent().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
     }
+    if matches!(words, [_, word] if word == READER_ARGUMENT) {
+        return if read_service_files().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+    }
     if matches!(words, [_, word] if word == FAREWELL_ARGUMENT) {
         return if pengine_host::ipc::say_farewell().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
     }
-    // This is the running program even after an upgrade has replaced its file.
-    run_with_keeper(words, std::fs::canonicalize("/proc/self").ok().map(|process| process.join("exe")))
+    run_with_keeper(words, running_program())
 }
 
 fn run_with_keeper(words: &[OsString], keeper: Option<PathBuf>) -> ExitCode {
@@ -280,6 +285,7 @@ impl EffectHandler for Machine {
     }
 
     fn save(&mut self, version: Version, xml: String) {
+        self.executor.note_configuration(xml.clone());
         self.disk.save(version, xml);
     }
 
@@ -567,6 +573,7 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, keeper: Option<Pa
     let [alerts, incident_alerts] = [(); 2].map(|()| AlertRunner::new(&settings).reporting_to(inbox.clone()));
     let (executor, memo) =
         Executor::resume(settings, inbox.clone(), keeper).map_err(StartError::io("can't make agents' folders"))?;
+    executor.note_configuration(cib.to_xml());
     executor.collect_evidence(name.clone(), own_node.exchange_evidence(&evidence), evidence);
     let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;
     node.restore_instances(started);

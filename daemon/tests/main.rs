@@ -8,6 +8,7 @@ mod agent_calls;
 mod agents;
 mod alerts;
 mod crash_safety;
+mod evidence;
 mod executor;
 mod fencing;
 mod first_run;

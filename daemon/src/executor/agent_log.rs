@@ -12,7 +12,8 @@ use pengine::agent::SecretValues;
 use tokio::time::timeout;
 use tracing::{debug, error, info, warn};
 
-use super::process::{Tail, is_text};
+use super::process::Tail;
+use super::secrets::one_line;
 use super::settings::ExecutorSettings;
 use super::{folders, reason};
 use crate::core::AgentCall;
@@ -115,7 +116,7 @@ impl<'a> AgentLog<'a> {
         let entry = entry(line);
         let (level, words) = entry.unwrap_or((self.level, line));
         self.level = level;
-        let words: String = self.secrets.hide(words).trim_end().chars().filter(|&letter| is_text(letter)).collect();
+        let words = one_line(words.trim_end(), self.secrets);
         let AgentCall { resource, action, .. } = self.call;
         match level {
             Level::Error => error!(resource, action, "{action} of {resource}: {words}"),

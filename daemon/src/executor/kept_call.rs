@@ -1,6 +1,5 @@
 //! Runs an agent through a [keeper](super::keeper), or waits for one that a crashed daemon has run that way (NODE-54).
 
-use std::os::fd::OwnedFd;
 use std::path::Path;
 use std::process::Stdio;
 use std::time::Duration;
@@ -136,13 +135,8 @@ pub(super) fn note_unkept(record: &Path) {
 }
 
 fn start(keeper: &Path) -> io::Result<(Child, UnixStream)> {
-    let (ours, theirs) = std::os::unix::net::UnixStream::pair()?;
-    ours.set_nonblocking(true)?;
-    let ours = UnixStream::from_std(ours)?;
-    let mut command = launch::command(keeper);
-    command.arg(keeper::ARGUMENT).current_dir("/").process_group(0);
-    command.stdin(OwnedFd::from(theirs)).stdout(Stdio::piped()).stderr(Stdio::piped());
-    Ok((launch::spawn(&mut command)?, ours))
+    let (mut command, socket) = launch::own_program(keeper, keeper::ARGUMENT)?;
+    Ok((launch::spawn(command.stdout(Stdio::piped()).stderr(Stdio::piped()))?, socket))
 }
 
 /// Waits for the end of an agent that was started before, or ends it when the rest of its time is over.

@@ -2,10 +2,12 @@
 //! open files (EXEC-22). Services would inherit them.
 
 use std::io;
-use std::path::Path;
+use std::os::fd::OwnedFd;
+use std::path::{Path, PathBuf};
 
 use rustix::fs::{Access, access};
 use rustix::process::{geteuid, getpriority_process, setpriority_process};
+use tokio::net::UnixStream;
 use tokio::process::{Child, Command};
 
 use super::process_info::ProcessInfo;
@@ -24,6 +26,21 @@ pub(super) fn command(program: &Path) -> Command {
         return command;
     }
     Command::new(program)
+}
+
+/// A command that runs the daemon's own program as a helper, and the socket to its standard input.
+pub(super) fn own_program(program: &Path, argument: &str) -> io::Result<(Command, UnixStream)> {
+    let (ours, theirs) = std::os::unix::net::UnixStream::pair()?;
+    ours.set_nonblocking(true)?;
+    let mut command = command(program);
+    // The daemon's working directory may be on a service's file system.
+    command.arg(argument).current_dir("/").process_group(0).stdin(OwnedFd::from(theirs));
+    Ok((command, UnixStream::from_std(ours)?))
+}
+
+/// The path of the running program, which stays valid after an upgrade has replaced its file.
+pub(crate) fn running_program() -> Option<PathBuf> {
+    std::fs::canonicalize("/proc/self").ok().map(|process| process.join("exe"))
 }
 
 /// Starts a command with nice value 0, and with no open files but its three streams.

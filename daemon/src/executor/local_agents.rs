@@ -5,7 +5,6 @@ use std::sync::Arc;
 use pengine::agent::SecretValues;
 
 use super::outcome::ocf_status;
-use super::process::is_text;
 use super::{Context, Executor, reason, secrets};
 use crate::core::{AgentCall, CallEnd, CallResult, RELOAD_AGENT};
 use crate::inbox::Inbox;
@@ -32,7 +31,7 @@ impl LocalAgents {
         if call.action == RELOAD_AGENT {
             metadata.as_ref().and_then(|metadata| metadata.reload()).unwrap_or(RELOAD_AGENT).clone_into(&mut call.action);
         }
-        secrets::values(call, metadata.as_ref(), &[])
+        self.0.secrets.beside(secrets::values(call, metadata.as_ref(), &[]))
     }
 
     /// Keeps the evidence in a result that [`tidy`] has masked.
@@ -43,9 +42,9 @@ impl LocalAgents {
 
 /// Gives a result from a remote node the texts that a local one has: with a reason, without secrets, and not too long.
 pub(crate) fn tidy(call: &AgentCall, result: CallResult, secrets: &SecretValues) -> CallResult {
-    let hidden = secrets.hide(&result.output);
+    let hidden = secrets.printable(&result.output);
     let begin = (hidden.len().saturating_sub(CallResult::MAX_OUTPUT)..).find(|&at| hidden.is_char_boundary(at)).unwrap_or(0);
-    let output: String = hidden[begin..].chars().filter(|&letter| letter == '\n' || is_text(letter)).collect();
+    let output = hidden[begin..].to_owned();
     let has_failed = !matches!(result.exit_status, ocf_status::FINE | ocf_status::NOT_RUNNING | ocf_status::PROMOTED);
     let said = match reason::shown(&result.reason, secrets) {
         // Remote daemons have their own words for a timeout.

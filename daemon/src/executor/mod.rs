@@ -15,6 +15,7 @@ mod folders;
 mod heartbeat;
 mod keeper;
 mod kept_call;
+mod known_secrets;
 mod launch;
 #[cfg(feature = "remote")]
 mod local_agents;
@@ -31,6 +32,7 @@ mod process_tree;
 mod reason;
 mod secrets;
 mod service;
+mod service_files;
 mod settings;
 mod stonith;
 mod systemd;
@@ -49,11 +51,13 @@ use self::call_limits::CallLimits;
 use self::concurrency::{ConcurrencyLimits, PLACE_TIME, Permit};
 use self::evidence::Collector;
 use self::exits::Exits;
+use self::known_secrets::KnownSecrets;
 use self::memo_store::{Caller, MemoStore};
 use self::metadata::MetadataCache;
 use self::orphans::Orphans;
 use self::outcome::{CallOutcome, ocf_status};
 use self::process::{Program, ProgramResult};
+use self::service_files::ServiceFiles;
 use self::systemd::Systemd;
 use crate::core::{AgentCall, AgentClass, CallEnd, CallId, CallResult, ProcessExit};
 use crate::disk::EvidenceStore;
@@ -63,9 +67,11 @@ use crate::node::{Memo, NodeEvent};
 pub use self::alert::AlertRunner;
 pub(crate) use self::evidence::Sharing;
 pub(crate) use self::keeper::{ARGUMENT as KEEPER_ARGUMENT, keep_agent};
+pub(crate) use self::launch::running_program;
 #[cfg(feature = "remote")]
 pub(crate) use self::local_agents::{LocalAgents, tidy};
 pub use self::own_agents::write_own_agents;
+pub(crate) use self::service_files::{ARGUMENT as READER_ARGUMENT, serve as read_service_files};
 pub use self::settings::ExecutorSettings;
 pub(crate) use self::stonith::why_no_fence_agent;
 #[cfg(feature = "corosync")]
@@ -89,6 +95,8 @@ struct Context {
     /// None if no later daemon continues the calls.
     memos: Option<MemoStore>,
     exits: Exits,
+    files: Arc<ServiceFiles>,
+    secrets: KnownSecrets,
     /// Not set if nobody keeps the evidence on failures.
     evidence: OnceLock<Arc<Collector>>,
     limits: ConcurrencyLimits,
@@ -107,22 +115,36 @@ impl Executor {
     ///
     /// The agents' state folder can't be prepared.
     pub fn new(settings: ExecutorSettings, inbox: Inbox) -> io::Result<Self> {
-        folders::prepare(&settings)?;
-        Self::with_memos(settings, inbox, None)
+        Self::with_reader(settings, inbox, None)
     }
 
-    /// Like [`Self::new`], and returns the memo of a crashed daemon. `keeper` is a program that understands [`KEEPER_ARGUMENT`].
+    /// Like [`Self::new`], with the program of `pengined` or `pengine-remoted`, which reads the pid files of services.
+    #[doc(hidden)]
+    pub fn with_reader(settings: ExecutorSettings, inbox: Inbox, reader: Option<PathBuf>) -> io::Result<Self> {
+        folders::prepare(&settings)?;
+        Self::with_memos(settings, inbox, None, reader)
+    }
+
+    /// Like [`Self::new`], and returns the memo of a crashed daemon. `keeper` is a program that understands [`KEEPER_ARGUMENT`]
+    /// and [`READER_ARGUMENT`].
     pub(crate) fn resume(settings: ExecutorSettings, inbox: Inbox, keeper: Option<PathBuf>) -> io::Result<(Self, Option<Memo>)> {
         folders::prepare(&settings)?;
-        let (memos, memo) = MemoStore::open(&settings, keeper)?;
-        Ok((Self::with_memos(settings, inbox, Some(memos))?, memo))
+        let (memos, memo) = MemoStore::open(&settings, keeper.clone())?;
+        Ok((Self::with_memos(settings, inbox, Some(memos), keeper)?, memo))
     }
 
-    fn with_memos(settings: ExecutorSettings, inbox: Inbox, memos: Option<MemoStore>) -> io::Result<Self> {
+    fn with_memos(
+        settings: ExecutorSettings,
+        inbox: Inbox,
+        memos: Option<MemoStore>,
+        reader: Option<PathBuf>,
+    ) -> io::Result<Self> {
         agent_log::prepare(&settings)?;
         let (exits, hints) = Exits::new(&settings);
         let context = Context {
             exits,
+            files: Arc::new(ServiceFiles::new(reader)),
+            secrets: KnownSecrets::default(),
             evidence: OnceLock::new(),
             orphans: Orphans::find(&settings)?,
             memos,
@@ -143,7 +165,13 @@ impl Executor {
 
     /// Collects the evidence on failed calls from now on. `node` is the name of this one.
     pub(crate) fn collect_evidence(&self, node: String, sharing: Option<Sharing>, store: Arc<EvidenceStore>) {
-        self.context.evidence.get_or_init(|| Arc::new(Collector::new(node, sharing, store)));
+        self.context.files.prepare();
+        self.context.evidence.get_or_init(|| Arc::new(Collector::new(node, sharing, store, Arc::clone(&self.context.files))));
+    }
+
+    /// Masks the secrets of this configuration in what any agent or service says.
+    pub(crate) fn note_configuration(&self, xml: String) {
+        self.context.secrets.note_configuration(xml);
     }
 
     /// Keeps the memo for the next daemon. It must have a call before that call is made.
@@ -240,13 +268,18 @@ impl Context {
         if let Some((metadata, true)) = &metadata {
             inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata.clone())).await;
         }
-        let secrets = match secrets::reveal(&self.settings, &mut call, metadata.as_ref().map(|(metadata, _)| metadata)) {
+        let own = match secrets::reveal(&self.settings, &mut call, metadata.as_ref().map(|(metadata, _)| metadata)) {
             Ok(secrets) => secrets,
             // Other nodes may have the secret. "Not configured" would stop the resource on all of them (EXEC-9).
             Err(reason) => return CallOutcome::exited(ocf_status::WRONG_ARGUMENTS, reason),
         };
-        let work =
-            async { self.run(&call, &secrets, &CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled)).await };
+        let secrets = self.secrets.beside(own.clone());
+        let work = async {
+            let _closure = self.files.make_way_for(&call).await;
+            // The cluster reads the names of nodes in a fence agent's output, and any password may equal one.
+            let secrets = if call.agent.class == AgentClass::Stonith { &own } else { &secrets };
+            self.run(&call, secrets, &CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled)).await
+        };
         let Some(evidence) = self.evidence.get() else { return work.await };
         let defaults = self.metadata.defaults(&call.agent).await;
         evidence.follow(&call, exits::unit_of(self, &call), defaults, &secrets, work).await
@@ -314,7 +347,7 @@ impl Context {
 /// Why a call ended: the executor's reason, and what the agent said.
 fn reason(call: &AgentCall, end: CallEnd, said: String) -> String {
     // Not each reason is an agent's output: systemd and the system have their own.
-    let said = SecretValues::default().hide(&said);
+    let said = SecretValues::default().printable(&said);
     let ours = match end {
         CallEnd::TimedOut => {
             format!("{} timed out after {:?} and was ended", call.action, Duration::from_millis(call.timeout_ms.into()))

@@ -76,20 +76,14 @@ pub(super) struct Output {
 impl Output {
     /// The last `most` bytes of both streams, one after the other, without secrets and control characters.
     pub(super) fn end(&self, most: usize, secrets: &SecretValues) -> String {
-        let mut all = secrets.hide(&self.stdout);
+        let mut all = secrets.printable(&self.stdout);
         if !all.is_empty() && !all.ends_with('\n') {
             all.push('\n');
         }
-        all.push_str(&secrets.hide(&self.stderr));
-        all.retain(|letter| is_text(letter) || matches!(letter, '\n' | '\t'));
+        all.push_str(&secrets.printable(&self.stderr));
         let first = (all.len().saturating_sub(most)..).find(|&first| all.is_char_boundary(first)).unwrap_or(0);
         all.split_off(first)
     }
-}
-
-/// Whether a character can be displayed, and be part of an XML document.
-pub(super) fn is_text(letter: char) -> bool {
-    !pengine::cib::storable::is_unprintable(letter)
 }
 
 impl ProgramResult {
@@ -309,7 +303,7 @@ mod tests {
         assert_eq!(output("out", "err").end(100, none), "out\nerr");
         assert_eq!(output("", "err").end(100, none), "err");
         assert_eq!(output("out\n", "").end(100, none), "out\n");
-        assert_eq!(output("a\u{1b}[1mb\0\tc\r\n", "").end(100, none), "a[1mb\tc\n");
+        assert_eq!(output("a\u{1b}[1mb\0\tc\r\n", "").end(100, none), "ab\tc\n");
         assert_eq!(output("out\n", "äöü").end(5, none), "öü", "a letter is kept whole or not at all");
     }
 

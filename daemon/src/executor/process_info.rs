@@ -4,7 +4,11 @@ use std::fs;
 use std::os::unix::process::ExitStatusExt as _;
 use std::process::ExitStatus;
 
+use rustix::process::Signal;
 use rustix::time::{ClockId, clock_gettime};
+
+/// The signals that ask a process to terminate.
+pub(super) const REQUESTS: [Signal; 3] = [Signal::TERM, Signal::INT, Signal::HUP];
 
 /// The unit of the start times of processes.
 pub(super) const TICK_MS: u64 = 10;
@@ -64,6 +68,15 @@ impl ProcessInfo {
     /// The name of a process. None if it has ended.
     pub(super) fn name(process: i32) -> Option<String> {
         Some(String::from_utf8_lossy(&fs::read(format!("/proc/{process}/comm")).ok()?).trim_end().to_owned())
+    }
+
+    /// The real user of a process. None in a container, whose users are not those of this machine.
+    pub(super) fn user(process: i32) -> Option<u32> {
+        let status = fs::read(format!("/proc/{process}/status")).ok()?;
+        let status = String::from_utf8_lossy(&status);
+        let field = |name: &str| status.lines().find_map(|line| line.strip_prefix(name)).map(str::split_whitespace);
+        let is_in_container = field("NSpid:").is_some_and(|numbers| numbers.count() > 1);
+        field("Uid:")?.next()?.parse().ok().filter(|_| !is_in_container)
     }
 
     /// The words of a process's command line. There are none if it has ended.

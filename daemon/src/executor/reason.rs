@@ -3,7 +3,8 @@
 use pengine::agent::SecretValues;
 
 use super::outcome::ocf_status;
-use super::process::{Output, is_text};
+use super::process::Output;
+use super::secrets::one_line;
 
 /// The prefix of lines with an agent's reason.
 pub(super) const MARK: &str = pengine_host::agents::EXIT_REASON_MARK;
@@ -41,7 +42,7 @@ pub(super) fn last_words(text: &str, secrets: &SecretValues) -> Option<String> {
 
 /// A line for messages: without secrets and control characters, and not too long.
 pub(super) fn shown(line: &str, secrets: &SecretValues) -> String {
-    secrets.hide(line).trim().chars().filter(|&letter| is_text(letter)).take(LONGEST).collect()
+    one_line(line, secrets).trim().chars().take(LONGEST).collect()
 }
 
 #[cfg(test)]
@@ -74,7 +75,7 @@ mod tests {
         let wrong_option =
             output("", "2026-01-01 ERROR: Failed: no such option\n\n2026-01-01 ERROR: Please use '-h' for usage\n\n");
         assert_eq!(of_exit(1, &wrong_option), "Failed: no such option");
-        assert_eq!(of_exit(5, &output("only \u{1b}[31mthis\n", "  \n")), "only [31mthis");
+        assert_eq!(of_exit(5, &output("only \u{1b}[31mthis\n", "  \n")), "only this");
         assert_eq!(of_exit(1, &output("", "")), "");
         assert_eq!(of_exit(1, &output(&"x".repeat(5000), "")).len(), LONGEST);
     }

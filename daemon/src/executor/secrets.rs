@@ -54,6 +54,11 @@ pub(super) fn values(call: &AgentCall, metadata: Option<&AgentMetadata>, stored:
     SecretValues::of(&call.parameters, &SecretNames::default().with_marked(marked))
 }
 
+/// A text that a service or an agent has chosen, as one line for people.
+pub(super) fn one_line(text: &str, secrets: &SecretValues) -> String {
+    secrets.printable(text).replace(['\n', '\t'], " ")
+}
+
 /// Masks a command line. If the call has secrets, only the program is left, because its arguments may have them in any encoding.
 pub(super) fn hide_in_process(secrets: &SecretValues, unfinished: Unfinished) -> Unfinished {
     if secrets.is_empty() {
@@ -61,13 +66,13 @@ pub(super) fn hide_in_process(secrets: &SecretValues, unfinished: Unfinished) ->
         let words: Vec<String> = unfinished.words.iter().map(|word| quoted(word, secrets)).collect();
         return Unfinished { words: vec![secrets.hide(&words.join(" "))], ..unfinished };
     }
-    let first = secrets.hide(unfinished.words.first().map_or("", String::as_str));
+    let first = secrets.printable(unfinished.words.first().map_or("", String::as_str));
     // A process can put its whole command line into the first word.
     Unfinished { words: first.split_whitespace().take(1).map(str::to_owned).collect(), ..unfinished }
 }
 
 fn quoted(word: &str, secrets: &SecretValues) -> String {
-    let hidden = secrets.hide(word);
+    let hidden = secrets.printable(word);
     if word.contains(char::is_whitespace) { pengine::shell_word(&hidden).into_owned() } else { hidden }
 }
 

@@ -17,7 +17,7 @@ use pengine_control::exit_status;
 use tracing::info;
 
 use crate::disk::{Lock, LockError};
-use crate::executor::{Executor, ExecutorSettings};
+use crate::executor::{Executor, ExecutorSettings, READER_ARGUMENT, read_service_files, running_program};
 use crate::inbox::Inbox;
 use crate::observability::{LogFormat, LogTarget, Logging, Notifier, Signals};
 use crate::remote::protocol::{PORT_VARIABLE, USUAL_PORT};
@@ -88,6 +88,9 @@ fn io_error(what: &'static str) -> impl FnOnce(io::Error) -> StartError {
 /// Runs the daemon with a command line.
 #[must_use]
 pub fn run(words: &[OsString]) -> ExitCode {
+    if matches!(words, [_, word] if word == READER_ARGUMENT) {
+        return if read_service_files().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+    }
     let cli = match Cli::try_parse_from(words) {
         Ok(cli) => cli,
         Err(error) => return usage::report(&error),
@@ -140,7 +143,8 @@ async fn serve(cli: &Cli) -> Result<(), StartError> {
     let server = Server::bind(&ServerSettings { path: cli.socket.clone(), ..ServerSettings::default() })?;
     let settings = ExecutorSettings::prepare(&cli.state_dir, &cli.socket, &cli.agent_root)
         .map_err(io_error("can't offer tools to agents"))?;
-    let executor = Executor::new(ExecutorSettings { debug: cli.verbose > 0, ..settings }, inbox.clone());
+    let executor =
+        Executor::with_reader(ExecutorSettings { debug: cli.verbose > 0, ..settings }, inbox.clone(), running_program());
     let executor = executor.map_err(io_error("can't make the directories of agents"))?;
     let notifier = Notifier::from_environment();
     notifier.ready();

@@ -59,7 +59,7 @@ impl Bench {
         settings.grace = Duration::from_secs(2);
         change(&mut settings);
         let (inbox, outlet) = Inbox::new();
-        let executor = Executor::new(settings, inbox).unwrap();
+        let executor = Executor::with_reader(settings, inbox, Some(crate::support::PROGRAM.into())).unwrap();
         Self { directory, executor, outlet, results: Vec::new(), known: Vec::new(), calls: 0 }
     }
 

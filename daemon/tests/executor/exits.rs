@@ -121,3 +121,31 @@ async fn a_watch_outlasts_a_restart_by_hand() {
     }
     panic!("only {noticed} exits were noticed");
 }
+
+/// EXEC-33: the watch goes on after the end of a helper, and that end is no crash.
+#[test]
+async fn a_killed_helper_is_no_crash() {
+    let mut bench = Bench::new();
+    let mut exits = bench.exits();
+    let main = server(&bench, "db", "pidfile", "env");
+    let helper = Resource::new("db", "ocf:test:Server").with("state", bench.path("helper")).with("through", "env");
+    // The test can't see when a watch has begun, so it may need further tries.
+    for pause in [1, 2, 4, 8, 16, 32].map(Duration::from_secs) {
+        bench.expect(&helper, "start", 0).await;
+        bench.expect(&main, "start", 0).await;
+        bench.expect(&main.clone().repeated(), "monitor", 0).await;
+        sleep(pause).await;
+        let mut kinds = Vec::new();
+        for file in ["helper", "db"].map(|name| bench.path(name)) {
+            while exits.try_recv().is_ok() {}
+            kill_and_bury(&fs::read_to_string(&file).unwrap()).await;
+            fs::remove_file(file).unwrap();
+            kinds.push(timeout(pause, exits.recv()).await.ok().flatten().map(|exit| exit.kind));
+        }
+        // In a container, the status of the main process may be unknown.
+        if let [Some(ExitKind::Clean), Some(ExitKind::Crash | ExitKind::Unknown)] = kinds[..] {
+            return;
+        }
+    }
+    panic!("the two exits were never told apart");
+}

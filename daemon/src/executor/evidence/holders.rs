@@ -5,6 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::super::process_info::ProcessInfo;
+use super::super::service_files::mount_points;
 use super::service_processes::{self, open_files, unit_of};
 
 /// How many holders are named.
@@ -67,17 +68,17 @@ fn sockets_at(port: u16) -> BTreeSet<PathBuf> {
 
 /// Who uses the mounts that the parameters name.
 pub(super) fn of_mounts(parameters: &[(String, String)]) -> Vec<String> {
-    let Ok(table) = fs::read_to_string("/proc/self/mountinfo") else { return Vec::new() };
-    let mounts: BTreeSet<String> = table.lines().filter_map(|line| Some(line.split(' ').nth(4)?.replace("\\040", " "))).collect();
-    let named = parameters.iter().map(|(_, value)| value.trim_end_matches('/')).filter(|value| mounts.contains(*value));
+    let Ok(mounts) = mount_points() else { return Vec::new() };
+    let named =
+        parameters.iter().map(|(_, value)| Path::new(value)).filter(|path| path.parent().is_some() && mounts.contains(*path));
     let users = named.flat_map(|mount| {
-        let inner = mounts.iter().filter(move |other| *other != mount && Path::new(other).starts_with(mount));
+        let inner = mounts.iter().filter(move |other| *other != mount && other.starts_with(mount));
         let users = service_processes::all().filter_map(move |process| {
             let places = ["cwd", "exe"].into_iter().filter_map(|link| fs::read_link(format!("/proc/{process}/{link}")).ok());
             let file = open_files(process).map(|(_, file)| file).chain(places).find(|file| file.starts_with(mount))?;
             Some(format!("{} uses {}", described(process)?, file.display()))
         });
-        inner.map(move |other| format!("{other} is mounted inside {mount}")).chain(users)
+        inner.map(move |other| format!("{} is mounted inside {}", other.display(), mount.display())).chain(users)
     });
     users.take(MOST).collect()
 }

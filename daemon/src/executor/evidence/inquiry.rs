@@ -14,10 +14,11 @@ use tokio::sync::oneshot;
 
 use super::super::outcome::CallOutcome;
 use super::super::process_tree::Unfinished;
-use super::super::secrets::hide_in_process;
+use super::super::secrets::{hide_in_process, one_line};
+use super::super::service_files::{Finding, Visit};
 use super::journal::{self, Scope};
 use super::watch::{Moment, Subject, Watch};
-use super::{Dossier, holders, lines};
+use super::{Dossier, audit_log, holders, lines};
 use crate::core::{AgentCall, CallEnd, CallResult, base_name};
 
 /// How long the journal may take to get what was written before the failure.
@@ -26,6 +27,8 @@ const JOURNAL_DELAY: Duration = Duration::from_millis(100);
 const LONG: Duration = Duration::from_secs(3);
 /// How many clues a failure has at most.
 const MOST: usize = 14;
+/// How much of the name of a source is shown, in characters.
+const LONGEST_NAME: usize = 300;
 
 /// The signals by which processes usually die.
 const SIGNALS: [(Signal, &str); 8] = [
@@ -116,8 +119,9 @@ impl Inquiry {
         (inquiry, has_looked)
     }
 
-    pub fn carry_out(mut self, node: &str, dossier: &Dossier) -> Evidence {
-        let scene = dossier.with_watch(|watch| self.secure(watch)).unwrap_or_default();
+    pub fn carry_out(mut self, node: &str, dossier: &Dossier, mut visit: Visit) -> Evidence {
+        let scene = dossier.with_watch(|watch| self.secure(watch, &visit)).unwrap_or_default();
+        visit.leave_mounts();
         drop(std::mem::replace(&mut self.looked, oneshot::channel().0));
         std::thread::sleep(JOURNAL_DELAY);
         let since = scene.since.map_or(self.began, |since| since.time);
@@ -127,8 +131,12 @@ impl Inquiry {
             .and_then(|since| since.last_process)
             .zip(self.ended.last_process);
         let (until, unit) = (self.ended.time + JOURNAL_DELAY, self.subject.unit.as_deref());
-        let logged = journal::read(&Scope { since, until, unit, processes: &scene.processes, numbers });
-        let (of_kernel, logged): (Vec<_>, Vec<_>) = logged.into_iter().partition(|(source, _)| *source == ClueSource::Kernel);
+        let scope = Scope { since, until, unit, processes: &scene.processes, numbers };
+        let (mut of_kernel, logged): (Vec<_>, Vec<_>) =
+            journal::read(&scope).into_iter().partition(|(source, _)| *source == ClueSource::Kernel);
+        let mut denials = audit_log::read(&visit, &scope);
+        denials.retain(|denial| of_kernel.iter().all(|(_, known)| !known.contains(denial)));
+        of_kernel.extend(denials.into_iter().map(|denial| (ClueSource::Kernel, denial)));
         let said = self.said.iter().map(|line| (ClueSource::Agent, line.clone()));
         let texts: Vec<(ClueSource, String)> = of_kernel.into_iter().chain(said).chain(scene.files).chain(logged).collect();
 
@@ -157,7 +165,7 @@ impl Inquiry {
         evidence
     }
 
-    fn secure(&self, watch: &mut Watch) -> Scene {
+    fn secure(&self, watch: &mut Watch, visit: &Visit) -> Scene {
         let had_service = watch.has_service;
         watch.sample(&self.subject);
         let process = |text| Clue::new(ClueSource::Processes, text);
@@ -173,11 +181,21 @@ impl Inquiry {
         if self.call.action == "stop" || self.said.iter().any(|line| line.to_lowercase().contains("busy")) {
             findings.extend(holders::of_mounts(&self.subject.parameters).into_iter().map(process));
         }
-        let gains =
-            watch.since.map(|since| watch.files.gains(&self.subject.agent, &self.said.concat(), since.time)).unwrap_or_default();
-        let files =
-            gains.into_iter().map(|(path, text)| (ClueSource::File { path: self.secrets.hide(&path.to_string_lossy()) }, text));
-        Scene { since: watch.since, processes: watch.processes.clone(), files: files.collect(), findings, has_waited_alone }
+        let gains = watch.since.map(|since| watch.files.gains(visit, &self.subject, &self.said.concat(), since.time));
+        let mut files = Vec::new();
+        for (path, finding) in gains.unwrap_or_default() {
+            let path = path.to_string_lossy().into_owned();
+            match finding {
+                Finding::Text(text) => files.push((ClueSource::File { path }, text)),
+                Finding::Forbidden(party) => tracing::info!(
+                    resource = self.call.resource,
+                    "{} is left out of the evidence, because {party} can choose or change that path, but may not read the file",
+                    one_line(&path, &self.secrets)
+                ),
+                Finding::Length(_) | Finding::Process { .. } => {}
+            }
+        }
+        Scene { since: watch.since, processes: watch.processes.clone(), files, findings, has_waited_alone }
     }
 
     /// The youngest process that has been running for long at a timeout. The others usually wait for it.
@@ -191,7 +209,7 @@ impl Inquiry {
         of_agent.chain(of_unit).find(|process| process.age >= long)
     }
 
-    /// The chosen lines of each source, masked. A line that an earlier source has isn't repeated.
+    /// The chosen lines of each source, cleaned and masked. A line that an earlier source has isn't repeated.
     fn by_source(&self, texts: &[(ClueSource, String)]) -> Vec<Clue> {
         let (mut clues, mut done): (Vec<Clue>, Vec<&ClueSource>) = (Vec::new(), Vec::new());
         for (source, _) in texts {
@@ -199,12 +217,22 @@ impl Inquiry {
                 continue;
             }
             done.push(source);
-            let own = texts.iter().filter(|(own, _)| own == source).map(|(_, text)| self.secrets.hide(text));
+            let own = texts.iter().filter(|(own, _)| own == source).map(|(_, text)| self.secrets.printable(text));
             let mut own: Vec<String> = own.flat_map(|text| Vec::from_iter(text.lines().map(str::to_owned))).collect();
             own.retain(|line| clues.iter().all(|known| !line.contains(&known.text) && !known.text.contains(line.trim())));
-            clues.extend(lines::clues(source, own));
+            clues.extend(lines::clues(&self.printable(source), own));
         }
         clues
+    }
+
+    /// A service chooses the names of its logs, and its own name in the journal.
+    fn printable(&self, source: &ClueSource) -> ClueSource {
+        let name = |name: &str| one_line(name, &self.secrets).chars().take(LONGEST_NAME).collect();
+        match source {
+            ClueSource::File { path } => ClueSource::File { path: name(path) },
+            ClueSource::Journal { writer } => ClueSource::Journal { writer: name(writer) },
+            other => other.clone(),
+        }
     }
 
     fn discarded_logs(&self) -> impl Iterator<Item = Clue> {

@@ -2,8 +2,7 @@
 
 use std::collections::HashSet;
 
-use pengine_controller::verdict::lines::shape;
-pub(super) use pengine_controller::verdict::lines::{clues, is_alarming};
+pub(super) use pengine_controller::verdict::lines::{clues, is_alarming, shape};
 
 use super::super::reason;
 
@@ -51,7 +50,7 @@ mod tests {
 
     #[test]
     fn causes_come_before_alarms_and_progress_shows_its_last_state() {
-        let log = "starting\nloading\nopen /srv: Permission denied\nretry 1 failed\nretry 2 failed\nstopping\n\u{1b}[0m";
+        let log = "starting\nloading\nopen /srv: Permission denied\nretry 1 failed\nretry 2 failed\nstopping\n";
         assert_eq!(chosen(log), ["open /srv: Permission denied", "retry 2 failed"]);
         assert_eq!(chosen("part 1 of 9\npart 2 of 9\n\n"), ["part 2 of 9"]);
     }

@@ -1,7 +1,9 @@
 //! Collects the evidence on a failed call before the recovery destroys it (EXEC-35).
 //!
 //! A file or a process may be on a disk that hangs. So each look runs in a thread of its own, and no call waits long for one.
+//! Files are read only through [`ServiceFiles`].
 
+mod audit_log;
 mod holders;
 mod inquiry;
 mod journal;
@@ -22,13 +24,16 @@ use tokio::sync::oneshot;
 use tokio::time::{sleep, timeout};
 
 use self::inquiry::Inquiry;
-use self::watch::{Subject, Watch};
+use self::watch::{Moment, Subject, Watch};
 use super::outcome::{CallOutcome, ocf_status};
+use super::service_files::ServiceFiles;
 use crate::core::{AgentCall, AgentClass, CallEnd};
 use crate::disk::EvidenceStore;
 
 /// How long a call waits for a look. A recovery has two of these waits: after the failure, and before the start.
 const PATIENCE: Duration = Duration::from_millis(20);
+/// How often, and how many times, a look checks whether the one before it has ended.
+const TURN: (Duration, u32) = (Duration::from_millis(2), 500);
 /// When the processes of a long call are first looked at. The pauses then double.
 const FIRST_LOOK: Duration = Duration::from_millis(500);
 const LONGEST_PAUSE: Duration = Duration::from_secs(8);
@@ -58,6 +63,7 @@ pub(super) struct Collector {
     node: String,
     store: Arc<EvidenceStore>,
     sharing: Option<Sharing>,
+    files: Arc<ServiceFiles>,
     dossiers: Mutex<HashMap<String, Arc<Dossier>>>,
 }
 
@@ -84,8 +90,8 @@ impl Dossier {
     }
 
     fn with_watch<T>(&self, work: impl FnOnce(&mut Watch) -> T) -> Option<T> {
-        let pause = |_| thread::sleep(PATIENCE);
-        let mut attempts = (0..10).map(|attempt| self.watch.try_lock().map_err(|_| pause(attempt)));
+        let pause = |_| thread::sleep(TURN.0);
+        let mut attempts = (0..TURN.1).map(|attempt| self.watch.try_lock().map_err(|_| pause(attempt)));
         attempts.find_map(Result::ok).map(|mut watch| work(&mut watch))
     }
 }
@@ -97,8 +103,8 @@ fn in_thread(work: impl FnOnce() + Send + 'static) {
 }
 
 impl Collector {
-    pub(super) fn new(node: String, sharing: Option<Sharing>, store: Arc<EvidenceStore>) -> Self {
-        Self { node, store, sharing, dossiers: Mutex::default() }
+    pub(super) fn new(node: String, sharing: Option<Sharing>, store: Arc<EvidenceStore>, files: Arc<ServiceFiles>) -> Self {
+        Self { node, store, sharing, files, dossiers: Mutex::default() }
     }
 
     fn dossier(&self, resource: &str) -> Arc<Dossier> {
@@ -119,9 +125,9 @@ impl Collector {
         let mut outcome = if call.action == "monitor" || call.agent.class == AgentClass::Stonith {
             work.await
         } else {
-            let own = Arc::clone(&subject);
-            let ready = dossier.look(move |watch| watch.begin(&own));
-            // Nothing waits for a stop but the start, which has a look of its own.
+            let (own, moment, visit) = (Arc::clone(&subject), Moment::now(), self.files.visit());
+            let ready = dossier.look(move |watch| watch.begin(&own, moment, &visit));
+            // A stop waits for the end of all visits anyway.
             if call.action != "stop" {
                 drop(timeout(PATIENCE, ready).await);
             }
@@ -137,12 +143,12 @@ impl Collector {
                 dossier.notes().usual.trim(&mut outcome.output);
             }
             if let Some(inquiry) = inquiry {
-                let collector = Arc::clone(self);
-                in_thread(move || collector.keep(inquiry.carry_out(&collector.node, &dossier)));
+                let (collector, visit) = (Arc::clone(self), self.files.visit());
+                in_thread(move || collector.keep(inquiry.carry_out(&collector.node, &dossier, visit)));
                 drop(timeout(PATIENCE, looked).await);
             }
         } else if outcome.end == CallEnd::Exited {
-            note_success(call, &outcome, &dossier, subject);
+            note_success(call, &outcome, &dossier, subject, &self.files);
         }
         outcome
     }
@@ -176,7 +182,8 @@ impl Collector {
 
     /// These processes of a resource are watched for their exits.
     pub(super) fn note_processes(&self, resource: &str, processes: Vec<i32>) {
-        self.dossier(resource).look(move |watch| watch.add_processes(&processes));
+        let visit = self.files.visit();
+        self.dossier(resource).look(move |watch| watch.add_processes(&processes, &visit));
     }
 
     pub(super) fn note_exit(&self, resource: &str, process: i32, name: String, status: Option<ExitStatus>) {
@@ -196,14 +203,14 @@ async fn sample(dossier: &Arc<Dossier>, subject: &Arc<Subject>) -> std::convert:
 }
 
 /// A later failure of a monitor is explained by what happens from now on.
-fn note_success(call: &AgentCall, outcome: &CallOutcome, dossier: &Arc<Dossier>, subject: Arc<Subject>) {
+fn note_success(call: &AgentCall, outcome: &CallOutcome, dossier: &Arc<Dossier>, subject: Arc<Subject>, files: &ServiceFiles) {
     let mut notes = dossier.notes();
     notes.usual.learn(&outcome.output);
     notes.is_failing = false;
     if outcome.exit_status != ocf_status::NOT_RUNNING && call.action != "stop" && call.agent.class != AgentClass::Stonith {
         notes.exit = None;
-        let moment = watch::Moment::now();
-        dossier.look(move |watch| watch.note_health(&subject, moment));
+        let (moment, visit) = (Moment::now(), files.visit());
+        dossier.look(move |watch| watch.note_health(&subject, moment, &visit));
     }
 }
 

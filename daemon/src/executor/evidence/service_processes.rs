@@ -4,8 +4,11 @@ use std::collections::{BTreeSet, HashMap};
 use std::fs;
 use std::path::PathBuf;
 
+use rustix::fs::OFlags;
+
 use super::super::environment::INSTANCE;
 use super::super::process_info::{ProcessInfo, Variables};
+use super::super::service_files::Party;
 use super::watch::Subject;
 
 /// How many open files of a process are looked at.
@@ -80,19 +83,25 @@ pub(super) fn open_files(process: i32) -> impl Iterator<Item = (u32, PathBuf)> {
         .filter_map(|entry| Some((entry.file_name().to_str()?.parse().ok()?, fs::read_link(entry.path()).ok()?)))
 }
 
-/// The files that a process only appends to, or has as its output. A database opens its data in other ways.
-pub(super) fn open_logs(process: i32) -> impl Iterator<Item = PathBuf> {
-    let is_appended = move |number: u32| {
+/// The files that a process only appends to, or has as its output, each with the party that has chosen it. A database opens its data
+/// in other ways.
+pub(super) fn open_logs(process: i32) -> impl Iterator<Item = (PathBuf, Party)> {
+    let flags_of = move |number: u32| {
         let info = fs::read_to_string(format!("/proc/{process}/fdinfo/{number}")).ok()?;
         let flags = u32::from_str_radix(info.lines().find_map(|line| line.strip_prefix("flags:"))?.trim(), 8).ok()?;
-        Some(rustix::fs::OFlags::from_bits_retain(flags).contains(rustix::fs::OFlags::APPEND))
+        Some(OFlags::from_bits_retain(flags))
     };
     let is_log = move |(number, path): &(u32, PathBuf)| {
+        let is_output = matches!(number, 1 | 2);
         let is_named_so =
             path.starts_with("/var/log") || path.extension().is_some_and(|suffix| suffix == "log" || suffix == "err");
-        path.is_absolute()
-            && !path.starts_with("/dev")
-            && (matches!(number, 1 | 2) || is_named_so && is_appended(*number) == Some(true))
+        // Anybody can get a mere handle of a file, and pass it to a program that becomes root.
+        let is_written =
+            |flags: OFlags| flags.intersects(OFlags::WRONLY | OFlags::RDWR) && (is_output || flags.contains(OFlags::APPEND));
+        path.is_absolute() && !path.starts_with("/dev") && (is_output || is_named_so) && flags_of(*number).is_some_and(is_written)
     };
-    open_files(process).filter(is_log).map(|(_, path)| path)
+    let logs: Vec<PathBuf> = open_files(process).filter(is_log).map(|(_, path)| path).collect();
+    // This comes last, because a process that gives up root may open other files afterwards.
+    let chooser = ProcessInfo::user(process).map_or(Party::Anybody, Party::User);
+    logs.into_iter().map(move |path| (path, chooser))
 }

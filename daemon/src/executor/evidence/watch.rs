@@ -6,6 +6,7 @@ use std::time::SystemTime;
 
 use super::super::process_info::ticks_since_boot;
 use super::super::process_tree::{Process, Unfinished};
+use super::super::service_files::{Party, Visit};
 use super::log_files::LogFiles;
 use super::service_processes;
 use crate::core::AgentCall;
@@ -38,8 +39,8 @@ impl Subject {
         paths.map(|(name, value)| (name.as_str(), Path::new(value)))
     }
 
-    fn log_paths(&self) -> impl Iterator<Item = PathBuf> {
-        self.logs().map(|(_, path)| path.to_owned())
+    fn log_paths(&self) -> impl Iterator<Item = (PathBuf, Party)> {
+        self.logs().map(|(_, path)| (path.to_owned(), Party::CONFIGURATION))
     }
 }
 
@@ -78,26 +79,26 @@ pub(super) struct Watch {
 
 impl Watch {
     /// An operation begins that may start processes, which open logs that are unknown so far.
-    pub fn begin(&mut self, subject: &Subject) {
-        self.since = Some(Moment::now());
+    pub fn begin(&mut self, subject: &Subject, moment: Moment, visit: &Visit) {
+        self.since = Some(moment);
         self.files.add(subject.log_paths());
-        self.files.measure_all();
+        self.files.measure_all(visit);
         self.in_unit.clear();
         self.processes.retain(|&process| service_processes::exists(process));
     }
 
     /// The resource was well at a moment.
-    pub fn note_health(&mut self, subject: &Subject, moment: Moment) {
+    pub fn note_health(&mut self, subject: &Subject, moment: Moment, visit: &Visit) {
         self.since = Some(moment);
         self.files.add(subject.log_paths());
-        self.files.measure_own();
+        self.files.measure_own(visit);
     }
 
     /// Notes processes of a service that runs, and the logs that they have open.
-    pub fn add_processes(&mut self, processes: &[i32]) {
+    pub fn add_processes(&mut self, processes: &[i32], visit: &Visit) {
         self.processes.extend(processes);
         self.files.add(processes.iter().flat_map(|&process| service_processes::open_logs(process)));
-        self.files.measure_new();
+        self.files.measure_new(visit);
     }
 
     /// Finds the processes of the service and of its agent, and notes the logs that they have open.

@@ -3,6 +3,7 @@
 //! A successful monitor begins a watch, and a failed one ends it. After an exit, the watch goes on if somebody starts the service again.
 //! An error in a watch only means that the next regular monitor finds the failure.
 
+mod ends;
 mod processes;
 mod search;
 mod statuses;
@@ -19,11 +20,12 @@ use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 
+use self::ends::Ends;
 use self::processes::Processes;
-use self::search::{Clues, Process};
+use self::search::{Clues, Service};
 use super::process_info::{TICK_MS, ticks_since_boot};
 use super::{Context, ExecutorSettings};
-use crate::core::{AgentCall, AgentClass, CallEnd, CallResult, ProcessExit, changes_resource};
+use crate::core::{AgentCall, AgentClass, CallEnd, CallResult, ExitKind, ProcessExit, changes_resource};
 
 /// How often to look whether a service has returned. The pauses double from one second.
 const LOOKS: u32 = 10;
@@ -83,8 +85,13 @@ impl Exits {
             {
                 (watch.task, watch.has_seen_exit) = Default::default();
                 let clues = Clues::of(call, watch.launches.values().cloned().collect());
-                let watcher = Watcher { context: Arc::clone(context), unit: unit_of(context, call), clues };
-                watch.task.spawn(watcher.run(Arc::clone(&watch.has_seen_exit)));
+                let watcher = Watcher {
+                    context: Arc::clone(context),
+                    unit: unit_of(context, call),
+                    clues,
+                    has_seen_exit: Arc::clone(&watch.has_seen_exit),
+                };
+                watch.task.spawn(watcher.run());
             }
         }
     }
@@ -111,61 +118,86 @@ struct Watcher {
     context: Arc<Context>,
     unit: Option<String>,
     clues: Clues,
+    has_seen_exit: Arc<AtomicBool>,
 }
 
 impl Watcher {
-    async fn run(mut self, has_seen_exit: Arc<AtomicBool>) {
-        if let Err(error) = self.hint_at_exits(&has_seen_exit).await {
+    async fn run(mut self) {
+        let watched = match self.unit.take() {
+            Some(unit) => self.watch_unit(&unit).await.map_err(io::Error::other),
+            None => self.watch_processes().await,
+        };
+        if let Err(error) = watched {
             let resource = &self.clues.resource;
             tracing::debug!(resource, "{resource} can't be watched between its monitors: {error}");
         }
     }
 
-    async fn hint_at_exits(&mut self, has_seen_exit: &AtomicBool) -> io::Result<()> {
-        let Context { systemd, exits, .. } = &*self.context;
-        let mut processes = if self.unit.is_some() { Vec::new() } else { exits.processes.find(self.clues.clone()).await? };
-        loop {
-            let kind = match &self.unit {
-                Some(unit) => systemd.wait_until_inactive(unit).await.map_err(io::Error::other)?,
-                None => {
-                    let (resource, evidence) = (&self.clues.resource, self.context.evidence.get());
-                    evidence.iter().for_each(|evidence| {
-                        evidence.note_processes(resource, processes.iter().map(|process| process.id).collect())
-                    });
-                    let exit = exits.processes.wait_for_exit(processes).await?;
-                    let kind = exit.kind();
-                    evidence
-                        .into_iter()
-                        .zip(exit.name)
-                        .for_each(|(evidence, name)| evidence.note_exit(resource, exit.process, name, exit.status));
-                    kind
+    fn hint(&self, kind: ExitKind) {
+        let resource = self.clues.resource.clone();
+        tracing::debug!(resource, ?kind, "a process or the unit of {resource} has exited");
+        self.has_seen_exit.store(true, Ordering::Relaxed);
+        // Nobody receives hints while the daemon shuts down.
+        let _ = self.context.exits.hints.send(ProcessExit { resource, kind });
+    }
+
+    async fn watch_unit(&self, unit: &str) -> zbus::Result<()> {
+        'running: loop {
+            self.hint(self.context.systemd.wait_until_inactive(unit).await?);
+            for pause in pauses() {
+                sleep(pause).await;
+                if self.context.systemd.is_active(unit).await? {
+                    continue 'running;
                 }
-            };
-            let resource = self.clues.resource.clone();
-            tracing::debug!(resource, ?kind, "a process or the unit of {resource} has exited");
-            has_seen_exit.store(true, Ordering::Relaxed);
-            // Nobody receives hints while the daemon shuts down.
-            let _ = exits.hints.send(ProcessExit { resource, kind });
-            // A script that stops a service may kill its other processes, and that is no crash.
-            self.clues.started_since = ticks_since_boot().saturating_sub(NOTICE_MS / TICK_MS);
-            let Some(returned) = self.wait_for_return().await? else { return Ok(()) };
-            processes = returned;
+            }
+            return Ok(());
         }
     }
 
-    /// Waits a while for the service to run again, and returns its processes unless it is a unit. A second search would miss those
-    /// that exit meanwhile.
-    async fn wait_for_return(&self) -> io::Result<Option<Vec<Process>>> {
-        for look in 0..LOOKS {
-            sleep(Duration::from_secs(1 << look)).await;
-            let found = match &self.unit {
-                Some(unit) => self.context.systemd.is_active(unit).await.map_err(io::Error::other)?.then(Vec::new),
-                None => Some(self.context.exits.processes.find(self.clues.clone()).await?).filter(|found| !found.is_empty()),
-            };
-            if found.is_some() {
-                return Ok(found);
+    async fn watch_processes(&mut self) -> io::Result<()> {
+        let mut service = self.find().await?;
+        let (usual, has_pid_file) = (service.candidates.len(), service.has_pid_file);
+        'running: loop {
+            self.hint_until_end(&service, Ends::of(&service, usual)).await?;
+            // A script that stops a service may kill its other processes, and that is no crash.
+            self.clues.started_since = ticks_since_boot().saturating_sub(NOTICE_MS / TICK_MS);
+            for pause in pauses() {
+                sleep(pause).await;
+                service = self.find().await?;
+                // A helper may return before the main process.
+                if service.has_pid_file || !has_pid_file && service.processes().next().is_some() {
+                    continue 'running;
+                }
             }
+            return Ok(());
         }
-        Ok(None)
     }
+
+    async fn find(&self) -> io::Result<Service> {
+        self.context.exits.processes.find(self.clues.clone(), &self.context.files).await
+    }
+
+    /// Reports exits until the main process may have ended. If the service has no process, that is for ever.
+    async fn hint_until_end(&self, service: &Service, mut ends: Ends) -> io::Result<()> {
+        let (resource, evidence) = (&self.clues.resource, self.context.evidence.get());
+        if let Some(evidence) = evidence {
+            evidence.note_processes(resource, service.processes().map(|process| process.id).collect());
+        }
+        let mut exits = self.context.exits.processes.exits_of(service);
+        while !ends.is_over() {
+            let Some(exit) = exits.join_next().await else { return std::future::pending().await };
+            let exit = exit??;
+            let kind = ends.judge(exit.process, exit.kind());
+            if let Some((evidence, name)) = evidence.zip(exit.name) {
+                evidence.note_exit(resource, exit.process, name, exit.status);
+            }
+            self.hint(kind);
+        }
+        Ok(())
+    }
+}
+
+/// The pauses between the looks whether a service has returned.
+fn pauses() -> impl Iterator<Item = Duration> {
+    (0..LOOKS).map(|look| Duration::from_secs(1 << look))
 }

@@ -14,8 +14,9 @@ use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 
-use super::super::process_info::ProcessInfo;
-use super::search::{Clues, Process, Searcher};
+use super::super::process_info::{ProcessInfo, REQUESTS};
+use super::super::service_files::ServiceFiles;
+use super::search::{Clues, Process, Searcher, Service};
 use super::statuses::Statuses;
 use crate::core::ExitKind;
 
@@ -27,8 +28,6 @@ const REAPING: (Duration, u32) = (Duration::from_millis(2), 50);
 /// The signals of faults, and the one by which the kernel kills a process when memory runs out.
 const CRASHES: [Signal; 8] =
     [Signal::KILL, Signal::SEGV, Signal::ABORT, Signal::BUS, Signal::ILL, Signal::FPE, Signal::SYS, Signal::TRAP];
-/// The signals that ask a process to terminate.
-const REQUESTS: [Signal; 3] = [Signal::TERM, Signal::INT, Signal::HUP];
 /// Shells and Java exit with the sum of this and the number of a signal that has ended them.
 const BY_SIGNAL: i32 = 128;
 
@@ -60,24 +59,21 @@ impl Processes {
     }
 
     /// The processes of a service.
-    pub(super) async fn find(&self, clues: Clues) -> io::Result<Vec<Process>> {
-        self.searcher.find(clues).await
+    pub(super) async fn find(&self, clues: Clues, files: &ServiceFiles) -> io::Result<Service> {
+        self.searcher.find(clues, files).await
     }
 
-    /// Waits until one of these processes has exited. If there is none, that is for ever.
-    pub(super) async fn wait_for_exit(&self, processes: Vec<Process>) -> io::Result<Exit> {
+    /// The tasks that wait for the exits of a service's processes.
+    pub(super) fn exits_of(&self, service: &Service) -> JoinSet<io::Result<Exit>> {
         let mut exits = JoinSet::new();
-        for process in processes {
+        for process in service.processes() {
             let (descriptors, statuses) = (Arc::clone(&self.descriptors), self.statuses());
             exits.spawn(async move {
                 let _descriptor = descriptors.acquire().await;
                 exit_of(process, statuses.as_deref()).await
             });
         }
-        match exits.join_next().await {
-            Some(exit) => exit?,
-            None => std::future::pending().await,
-        }
+        exits
     }
 }
 

@@ -1,21 +1,20 @@
-//! Finds the main processes of a service. Its workers come and go, so only processes that have outlived their parents are considered.
+//! Finds the processes of a service. Its workers come and go, so only processes that have outlived their parents are considered.
 //!
 //! A wrong guess costs one extra monitor, and a missed process the wait for a regular one.
 
 use std::collections::{BTreeSet, HashMap};
-use std::fs::{self, File};
-use std::io::{self, Read as _};
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 use std::sync::{OnceLock, mpsc};
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{fs, io, thread};
 
 use pengine_control::SOCKET_VARIABLE;
 use tokio::sync::oneshot;
 
 use super::super::environment::INSTANCE;
 use super::super::process_info::{ProcessInfo, Variables};
+use super::super::service_files::{Finding, Party, ServiceFiles, Task, Wanted};
 use crate::core::AgentCall;
 
 /// The most processes that are watched for one resource.
@@ -55,9 +54,33 @@ pub(super) struct Process {
     pub(super) id: i32,
 }
 
-type Search = (Clues, oneshot::Sender<io::Result<Vec<Process>>>);
+/// The processes of a service.
+#[derive(Debug, Default)]
+pub(super) struct Service {
+    /// The main process is one of these.
+    pub(super) candidates: Vec<Process>,
+    pub(super) helpers: Vec<Process>,
+    /// Pid files name the candidates.
+    pub(super) has_pid_file: bool,
+}
 
-/// Searches in a thread of its own, because a pid file or the memory of a process may be on a disk that hangs.
+impl Service {
+    pub(super) fn processes(&self) -> impl Iterator<Item = Process> {
+        self.candidates.iter().chain(&self.helpers).copied()
+    }
+}
+
+/// What a pid file says.
+#[derive(Debug)]
+struct Named {
+    id: i32,
+    /// Who but root can have written that.
+    writers: BTreeSet<Party>,
+}
+
+type Search = (Clues, Vec<Named>, oneshot::Sender<io::Result<Service>>);
+
+/// Searches in a thread of its own, because the memory of a process may be on a disk that hangs.
 #[derive(Debug)]
 pub(super) struct Searcher {
     /// The daemon's socket. It tells its services from those of another daemon.
@@ -70,7 +93,12 @@ impl Searcher {
         Self { socket, thread: OnceLock::new() }
     }
 
-    pub(super) async fn find(&self, clues: Clues) -> io::Result<Vec<Process>> {
+    pub(super) async fn find(&self, clues: Clues, files: &ServiceFiles) -> io::Result<Service> {
+        let tasks = clues.pid_files.iter().map(|path| Task { path: path.clone(), wanted: Wanted::Process });
+        let named = files.read_patiently(tasks.collect()).await.into_iter().filter_map(|(_, finding)| match finding {
+            Finding::Process { id, writers } => Some(Named { id, writers }),
+            _ => None,
+        });
         let searches = match self.thread.get() {
             Some(searches) => searches,
             None => {
@@ -80,7 +108,7 @@ impl Searcher {
             }
         };
         let (answer, found) = oneshot::channel();
-        searches.send((clues, answer)).map_err(|_| io::ErrorKind::BrokenPipe)?;
+        searches.send((clues, named.collect(), answer)).map_err(|_| io::ErrorKind::BrokenPipe)?;
         found.await.map_err(io::Error::other)?
     }
 }
@@ -92,8 +120,8 @@ fn serve(asked: &mpsc::Receiver<Search>, socket: &Path) {
         let begun = Instant::now();
         let detached = detached_processes(socket);
         let pause = PAUSE.max(begun.elapsed() * PAUSE_FACTOR);
-        for (clues, answer) in searches {
-            let found = detached.as_ref().map(|detached| choose(&clues, detached)).map_err(|error| error.kind().into());
+        for (clues, named, answer) in searches {
+            let found = detached.as_ref().map(|detached| choose(&clues, &named, detached)).map_err(|error| error.kind().into());
             // The watch may have been cancelled.
             let _ = answer.send(found);
         }
@@ -133,24 +161,31 @@ fn detached_processes(socket: &Path) -> io::Result<Vec<Detached>> {
     Ok(found.collect())
 }
 
-fn choose(clues: &Clues, detached: &[Detached]) -> Vec<Process> {
+fn choose(clues: &Clues, named: &[Named], detached: &[Detached]) -> Service {
     let belongs = |candidate: &&Detached| match &candidate.resource {
         Some(resource) => *resource == clues.resource,
         None => candidate.is_child_of_init && clues.launches.iter().any(|launch| launch.contains(&candidate.process.started)),
     };
-    let named: BTreeSet<Process> = clues.pid_files.iter().filter_map(|path| process_in(path)).collect();
-    let others: BTreeSet<Process> = detached.iter().filter(belongs).map(|candidate| candidate.process).collect();
-    let found = named.iter().chain(others.difference(&named)).copied();
-    found.filter(|process| process.started >= clues.started_since).take(MOST_PROCESSES).collect()
+    let is_recent = |process: &Process| process.started >= clues.started_since;
+    let found: BTreeSet<Process> = detached.iter().filter(belongs).map(|candidate| candidate.process).filter(is_recent).collect();
+    let main: BTreeSet<Process> = named.iter().filter_map(|named| named.process(&found)).filter(is_recent).collect();
+    let (has_pid_file, others) = (!main.is_empty(), Vec::from_iter(found.difference(&main).copied().take(MOST_PROCESSES)));
+    // If some are not watched, the main one may be among those.
+    if has_pid_file || found.len() > MOST_PROCESSES {
+        Service { candidates: Vec::from_iter(main), helpers: others, has_pid_file }
+    } else {
+        Service { candidates: others, helpers: Vec::new(), has_pid_file }
+    }
 }
 
-/// The running process that a pid file names. The parameter may well be something else.
-fn process_in(path: &Path) -> Option<Process> {
-    let mut text = String::new();
-    // Opening a pipe would block.
-    File::open(Some(path).filter(|path| path.is_file())?).ok()?.take(64).read_to_string(&mut text).ok()?;
-    let id = text.split_whitespace().next()?.parse().ok().filter(|&id| id > 0)?;
-    ProcessInfo::of(id).filter(|info| !info.is_dead).map(|info| Process { started: info.started, id })
+impl Named {
+    /// The running process. The logs of that process become evidence, so no user may name that of another one, unless it was
+    /// `found` to be the service's anyway.
+    fn process(&self, found: &BTreeSet<Process>) -> Option<Process> {
+        let process = Process { started: ProcessInfo::of(self.id).filter(|info| !info.is_dead)?.started, id: self.id };
+        let owner = ProcessInfo::user(self.id).map(Party::User);
+        (found.contains(&process) || self.writers.iter().all(|&writer| Some(writer) == owner)).then_some(process)
+    }
 }
 
 #[cfg(test)]
@@ -166,6 +201,14 @@ mod tests {
         };
         let all = [detached(1, 5, Some("web")), detached(2, 15, Some("db")), detached(3, 15, None), detached(4, 25, None)];
         let clues = Clues { resource: "web".to_owned(), pid_files: Vec::new(), launches: vec![10..=20], started_since: 0 };
-        assert_eq!(choose(&clues, &all).iter().map(|process| process.id).collect::<Vec<_>>(), [1, 3]);
+        assert_eq!(choose(&clues, &[], &all).processes().map(|process| process.id).collect::<Vec<_>>(), [1, 3]);
+    }
+
+    #[test]
+    fn a_pid_file_counts_only_if_its_writer_owns_the_process() {
+        let (id, user) = (std::process::id().cast_signed(), rustix::process::getuid().as_raw());
+        let clues = Clues { resource: "web".to_owned(), pid_files: Vec::new(), launches: Vec::new(), started_since: 0 };
+        let counts = |writer| choose(&clues, &[Named { id, writers: BTreeSet::from([writer]) }], &[]).has_pid_file;
+        assert_eq!([Party::User(user), Party::User(user + 1), Party::Anybody].map(counts), [true, false, false]);
     }
 }

@@ -75,6 +75,12 @@ pub(super) trait Service {
     /// Why it has ended last, such as `exit-code` or `timeout`.
     #[zbus(property, name = "Result")]
     fn end(&self) -> zbus::Result<String>;
+    /// How its main process has ended, as a code of waitid(2).
+    #[zbus(property)]
+    fn exec_main_code(&self) -> zbus::Result<i32>;
+    /// The exit status of that process, or the signal that has ended it.
+    #[zbus(property)]
+    fn exec_main_status(&self) -> zbus::Result<i32>;
 }
 
 /// A bus with systemd on it.

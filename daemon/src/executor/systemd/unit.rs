@@ -9,6 +9,7 @@ use tokio::time::{Instant, sleep, timeout_at};
 use zbus::zvariant::OwnedObjectPath;
 
 use super::super::outcome::{CallOutcome, ocf_status};
+use super::super::process_info::REQUESTS;
 use super::bus::{Bus, NO_SUCH_UNIT, UnitProxy};
 use super::drop_in::{DAEMON_UNIT, REMOTE_DAEMON_UNIT};
 use crate::core::ExitKind;
@@ -77,11 +78,8 @@ impl<'a> Unit<'a> {
         if unit.active_state().await? != "failed" || unit.job().await?.0 != 0 {
             return Ok(ExitKind::Clean);
         }
-        Ok(match self.end_of(&unit).await?.as_str() {
-            "signal" | "core-dump" | "oom-kill" | "watchdog" => ExitKind::Crash,
-            // Many servers exit with an error status when they are stopped on purpose.
-            _ => ExitKind::Unknown,
-        })
+        let Some(service) = Bus::service(self.name, &unit).await? else { return Ok(ExitKind::Unknown) };
+        Ok(kind_of_failure(&service.end().await?, service.exec_main_code().await?, service.exec_main_status().await?))
     }
 
     pub(super) async fn start(&mut self) -> zbus::Result<CallOutcome> {
@@ -202,6 +200,18 @@ impl<'a> Unit<'a> {
     }
 }
 
+/// The result of a unit also tells of a killed `ExecStop=`, and of any process that ran out of memory. So the main one is checked, too.
+fn kind_of_failure(result: &str, main_code: i32, main_status: i32) -> ExitKind {
+    const KILLED: i32 = 2;
+    const DUMPED: i32 = 3;
+    let has_died = matches!(main_code, KILLED | DUMPED) && REQUESTS.iter().all(|signal| signal.as_raw() != main_status);
+    match result {
+        "signal" | "core-dump" | "oom-kill" | "watchdog" if has_died => ExitKind::Crash,
+        // Many servers exit with an error status when they are stopped on purpose.
+        _ => ExitKind::Unknown,
+    }
+}
+
 /// Waits until a unit is neither starting nor stopping (EXEC-28).
 async fn settled_state(unit: &UnitProxy<'static>) -> zbus::Result<State> {
     loop {
@@ -217,4 +227,18 @@ async fn settled_state(unit: &UnitProxy<'static>) -> zbus::Result<State> {
 
 pub(super) fn not_installed(unit: &str) -> CallOutcome {
     CallOutcome::not_installed(format!("there is no unit {unit}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// EXEC-33: a unit has crashed only if its main process has.
+    #[test]
+    fn a_killed_helper_of_a_unit_is_no_crash() {
+        assert_eq!([kind_of_failure("signal", 2, 9), kind_of_failure("core-dump", 3, 11)], [ExitKind::Crash; 2]);
+        for (result, code, status) in [("signal", 1, 0), ("oom-kill", 2, 15), ("timeout", 2, 9), ("exit-code", 1, 9)] {
+            assert_eq!(kind_of_failure(result, code, status), ExitKind::Unknown, "{result}");
+        }
+    }
 }
