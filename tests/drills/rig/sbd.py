@@ -20,7 +20,9 @@ AGENTS = {
     "fence_pill": """#!/bin/sh
 input=$(cat)
 case "$* $input" in
-*metadata*) echo '<resource-agent name="fence_pill"><parameters><parameter name="plug"/></parameters><actions/></resource-agent>' ;;
+*metadata*)
+    echo '<resource-agent name="fence_pill"><parameters><parameter name="plug"/></parameters>'
+    echo '<actions/></resource-agent>' ;;
 *action=reboot* | *action=off*)
     node=$(echo "$input" | sed -n 's/^\\(nodename\\|plug\\|port\\)=//p' | head -n 1)
     LD_PRELOAD=/srv/disk.so sbd -R -d /srv/disk message "$node" reset ;;
