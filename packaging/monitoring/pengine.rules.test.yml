@@ -76,3 +76,70 @@ tests:
           - {labels: '{alertname="ClusterDaemonDown",severity="warning",instance="n1"}', value: 1}
           - {labels: '{alertname="ClusterCoordinatorNotScraped",severity="warning"}', value: 1}
       - {expr: *firing, eval_time: 10m, exp_samples: [{labels: '{alertname="ClusterUnreachable",severity="critical"}', value: 1}]}
+
+  - name: in a split, the side with quorum counts, first while it can't fence n2, and then while n2 still answers
+    interval: 15s
+    input_series:
+      - {series: 'pengine_quorum{instance="n1"}', values: 1x40}
+      - {series: 'pengine_node_online{instance="n1",node="n1"}', values: 1x40}
+      - {series: 'pengine_node_online{instance="n1",node="n2"}', values: 0x40}
+      - {series: 'pengine_node_unclean{instance="n1",node="n1"}', values: 0x40}
+      - {series: 'pengine_node_unclean{instance="n1",node="n2"}', values: 1x12 0x28}
+      - {series: 'pengine_problem{instance="n1",kind="failed-fencing",subject="n2",severity="critical"}', values: 1x12 stale}
+      - {series: 'pengine_quorum{instance="n2"}', values: 0x40}
+      - {series: 'pengine_node_online{instance="n2",node="n2"}', values: 1x40}
+      - {series: 'pengine_node_online{instance="n2",node="n1"}', values: 0x40}
+      - {series: 'pengine_node_unclean{instance="n2",node="n2"}', values: 0x40}
+      - {series: 'pengine_node_unclean{instance="n2",node="n1"}', values: 1x40}
+      - {series: 'pengine_problem{instance="n2",kind="failed-fencing",subject="n1",severity="critical"}', values: 1x40}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 3m, exp_samples: [{labels: '{alertname="ClusterNodeUnclean",severity="critical",node="n2"}', value: 1}]}
+      - {expr: *firing, eval_time: 9m, exp_samples: [{labels: '{alertname="ClusterNodeOffline",severity="warning",node="n2"}', value: 1}]}
+
+  - name: two nodes both keep quorum, and can't fence each other
+    interval: 15s
+    input_series:
+      - {series: 'pengine_quorum{instance="n1"}', values: 1x40}
+      - {series: 'pengine_node_online{instance="n1",node="n1"}', values: 1x40}
+      - {series: 'pengine_node_online{instance="n1",node="n2"}', values: 0x40}
+      - {series: 'pengine_node_unclean{instance="n1",node="n1"}', values: 0x40}
+      - {series: 'pengine_node_unclean{instance="n1",node="n2"}', values: 1x40}
+      - {series: 'pengine_problem{instance="n1",kind="failed-fencing",subject="n2",severity="critical"}', values: 1x40}
+      - {series: 'pengine_quorum{instance="n2"}', values: 1x40}
+      - {series: 'pengine_node_online{instance="n2",node="n2"}', values: 1x40}
+      - {series: 'pengine_node_online{instance="n2",node="n1"}', values: 0x40}
+      - {series: 'pengine_node_unclean{instance="n2",node="n2"}', values: 0x40}
+      - {series: 'pengine_node_unclean{instance="n2",node="n1"}', values: 1x40}
+      - {series: 'pengine_problem{instance="n2",kind="failed-fencing",subject="n1",severity="critical"}', values: 1x40}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="ClusterNodeUnclean",severity="critical",node="n1"}', value: 1}
+          - {labels: '{alertname="ClusterNodeUnclean",severity="critical",node="n2"}', value: 1}
+
+  - name: a resource is down on the side with quorum, and the minority still runs it
+    interval: 15s
+    input_series:
+      - {series: 'pengine_quorum{instance="n1"}', values: 1x20}
+      - {series: 'pengine_quorum{instance="n2"}', values: 0x20}
+      - {series: 'pengine_resource_outage{instance="n1",resource="web"}', values: 1x20}
+      - {series: 'pengine_resource_outage{instance="n2",resource="web"}', values: 0x20}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 4m, exp_samples: *web}
+
+  - name: each target has a label of its own, n2 is cut off, and n3 doesn't answer
+    interval: 15s
+    input_series:
+      - {series: 'up{job="pengine",instance="n1",host="n1"}', values: 1x40}
+      - {series: 'up{job="pengine",instance="n2",host="n2"}', values: 1x40}
+      - {series: 'up{job="pengine",instance="n3",host="n3"}', values: 0x40}
+      - {series: 'up{job="pengine",instance="n4",host="n4"}', values: 1x40}
+      - {series: 'pengine_quorum{job="pengine",instance="n1",host="n1"}', values: 1x40}
+      - {series: 'pengine_quorum{job="pengine",instance="n2",host="n2"}', values: 0x40}
+      - {series: 'pengine_quorum{job="pengine",instance="n4",host="n4"}', values: 1x40}
+      - {series: 'pengine_coordinator{job="pengine",instance="n1",host="n1"}', values: 1x40}
+      - {series: 'pengine_coordinator{job="pengine",instance="n2",host="n2"}', values: 1x40}
+      - {series: 'pengine_coordinator{job="pengine",instance="n4",host="n4"}', values: 0x40}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: [{labels: '{alertname="ClusterDaemonDown",severity="warning",instance="n3"}', value: 1}]}
