@@ -2,15 +2,18 @@
 //! opens.
 #![allow(clippy::unwrap_used)]
 
+use std::fs;
 use std::path::Path;
 use std::process::Command;
 
 use pengine::Cib;
-use serde_json::json;
+use pengine::history::ActionLog;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::{Archive, InstanceStore, PreviousMode, Store};
+use super::{Archive, EvidenceStore, InstanceStore, PreviousMode, Store};
 use crate::cluster::Lineage;
+use crate::node::Memo;
 
 /// What a running node of a release had saved, without its programs, its lock and its note of the boot.
 fn state_of(release: &str) -> TempDir {
@@ -34,11 +37,11 @@ fn open_with_term(state: &Path, term: u64) -> (Store, String) {
 fn assert_ticket_and_instance(state: &Path, store: &Store, changed: (u64, u64)) {
     let tickets = store.tickets();
     assert_eq!((tickets.changed, tickets.states["site-a"]["granted"].as_str()), (changed, "true"));
-    assert_eq!(InstanceStore::open(&state.join("agents")).unwrap().1[0].resource, "web");
+    assert!(InstanceStore::open(&state.join("agents")).unwrap().1.iter().any(|instance| instance.resource == "web"));
 }
 
 fn assert_inputs(state: &Path, count: u32) {
-    for input in std::fs::read_dir(state.join("inputs")).unwrap() {
+    for input in fs::read_dir(state.join("inputs")).unwrap() {
         Cib::parse(pengine_host::files::read(&input.unwrap().path()).unwrap()).unwrap();
     }
     let next = Archive::open(state, 20).unwrap().keep(1, "<cib/>").unwrap().unwrap();
@@ -71,4 +74,36 @@ fn a_node_of_73a44d80_also_keeps_the_terms_of_its_configuration() {
     assert_eq!(lineage["provisional"]["is_contested"], true);
     assert_ticket_and_instance(state.path(), &store, (5, 5));
     assert_inputs(state.path(), 12);
+}
+
+/// Serde silently skips a field that was renamed or removed. New fields are allowed.
+fn assert_kept(saved: &Value, kept: &Value) {
+    match saved {
+        Value::Object(fields) => fields.iter().for_each(|(name, value)| assert_kept(value, &kept[name])),
+        Value::Array(items) => items.iter().enumerate().for_each(|(at, item)| assert_kept(item, &kept[at])),
+        _ => assert_eq!(saved, kept),
+    }
+}
+
+/// A monitor had failed, a roll had stopped at the other node, and a start was running. The memo comes from the folder of calls, and
+/// a test of the command line reads the roll's record.
+#[test]
+fn a_node_of_0abdb427_also_keeps_its_actions_evidence_and_memo() {
+    let state = state_of("0abdb427");
+    let (store, document) = open_with_term(state.path(), 2);
+    assert_ticket_and_instance(state.path(), &store, (2, 50));
+    assert_inputs(state.path(), 9);
+    let cib = Cib::parse(document.as_str()).unwrap();
+    assert_eq!(pengine_controller::verdict::rolled_nodes(&cib).collect::<Vec<_>>(), [("bob", "alice")]);
+
+    let text = |file: &Path| fs::read_to_string(state.path().join(file)).unwrap();
+    let value = |text: &str| serde_json::from_str::<Value>(text).unwrap();
+    let log = text(Path::new("actions/actions-000001.jsonl"));
+    assert_kept(&log.lines().map(value).collect(), &json!(ActionLog::parse(&log).collect::<Vec<_>>()));
+
+    let evidence = fs::read_dir(state.path().join("evidence")).unwrap().next().unwrap().unwrap().path();
+    assert_kept(&value(&text(&evidence)), &json!(EvidenceStore::in_state(state.path()).all().unwrap()));
+
+    let memo = text(Path::new("memo.json"));
+    assert_kept(&value(&memo), &json!(serde_json::from_str::<(String, Memo)>(&memo).unwrap()));
 }

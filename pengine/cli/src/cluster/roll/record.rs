@@ -132,3 +132,22 @@ fn cannot_write(error: &io::Error) -> CommandError {
     let advice = if error.kind() == ErrorKind::PermissionDenied { "; run this command as root" } else { "" };
     CommandError::new(status::CANNOT_WRITE, format_args!("can't write in {FOLDER}: {error}{advice}"))
 }
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    /// The command of a roll may be the upgrade of this program.
+    #[test]
+    fn an_unfinished_roll_of_0abdb427_can_be_continued() {
+        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../daemon/tests/service/state-of-0abdb427/roll/record.json");
+        let record: Record = serde_json::from_slice(&fs::read(file).unwrap()).unwrap();
+        assert_eq!(record.task, Task { command: vec!["false".to_owned()], reboots: false });
+        let visit = record.current.unwrap();
+        assert_eq!((visit.node.as_str(), visit.phase, visit.units.len()), ("bob", Phase::Drain, 2));
+        for survey in [record.first, visit.before] {
+            assert_eq!(serde_json::json!(survey)["services"]["web"]["nodes"][0], "alice");
+        }
+    }
+}
