@@ -7,6 +7,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use maud::{Markup, html};
+use pengine::AgentRecords;
 use pengine::cib::EditableCib;
 use pengine::crm_language::{CommandChange, LanguageError, LoadMode, LoadOptions, WriteOptions, difference, load, write_hiding};
 use pengine_control::Version;
@@ -93,14 +94,16 @@ fn editor(session: &Session, (version, base): (Version, &str), text: &str, remar
 struct Edited {
     cib: EditableCib,
     warnings: Vec<LanguageError>,
+    records: AgentRecords,
 }
 
 /// Reads a text as the whole new configuration.
 fn read(document: &str, text: &str) -> Result<Result<Edited, Vec<LanguageError>>, Problem> {
-    let mut cib = editable(document)?;
+    let live = editable(document)?;
+    let mut cib = live.clone();
     let provider = |name: &str| agents::catalog().usual_provider(name);
     let options = LoadOptions { provider: &provider, replaces_options: true, ..LoadOptions::new(LoadMode::Push) };
-    Ok(load(&mut cib, text, &options).map(|warnings| Edited { cib, warnings }))
+    Ok(load(&mut cib, text, &options).map(|warnings| Edited { records: AgentRecords::keep(&live, &mut cib), cib, warnings }))
 }
 
 fn language_errors(errors: &[LanguageError]) -> Markup {
@@ -116,9 +119,13 @@ async fn check_text(State(app): State<Shared>, Posted(session, fields): Posted<F
     in_background(move || {
         Ok(match read(&document, fields.get("text"))? {
             Err(errors) => language_errors(&errors),
-            Ok(Edited { cib, warnings }) => {
+            Ok(Edited { cib, warnings, records }) => {
                 let found = new_findings(&document, &cib.to_xml());
-                html! { (language_errors(&warnings)) (findings::list(&found, &agents::remarks(&document, &cib.to_xml()))) }
+                html! {
+                    (language_errors(&warnings))
+                    @for note in records.notes() { p.verdict.notable { "Note: " (note) "." } }
+                    (findings::list(&found, &agents::remarks(&document, &cib.to_xml())))
+                }
             }
         })
     })
@@ -177,5 +184,20 @@ fn both_changes(theirs: &[CommandChange], own: &[CommandChange]) -> Markup {
             section #theirs { h2 { "What others have changed" } (changed_lines(theirs)) }
             section #own { h2 { "What you have changed" } (changed_lines(own)) }
         }
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pasted_backup_keeps_the_live_promotion_scores() {
+        let text = |score| format!("node 1: alice attributes master-db={score} rack={score}\nprimitive db ocf:test:Db");
+        let live = pengine::crm_language::parse(&text(5)).unwrap().0.to_xml();
+        let Edited { cib, records, .. } = read(&live, &text(9)).ok().unwrap().unwrap();
+        let now = write_hiding(&cib, &WriteOptions::default(), None);
+        assert!(now.contains("master-db=5 rack=9") && !records.is_empty(), "{now}");
     }
 }

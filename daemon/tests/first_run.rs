@@ -92,6 +92,21 @@ fn a_changed_file_is_the_configuration_after_a_hang_up() {
 }
 
 #[test]
+fn a_hang_up_keeps_what_agents_have_recorded() {
+    let home = Home::new(&cib_of(&["web"]));
+    let mut daemon = home.start(&[]);
+    daemon.status_with_running(&["web"]);
+    let score = |words: &[&str]| {
+        home.tool("crm_attribute").args(["--node", "alice", "--name", "master-web"]).args(words).output().unwrap()
+    };
+    assert!(score(&["--update", "7"]).status.success());
+    fs::write(home.cib(), cib_of(&["web", "database"])).unwrap();
+    daemon.signal(Signal::HUP);
+    daemon.status_with_running(&["web", "database"]);
+    assert_eq!(score(&["--query", "--quiet"]).stdout, b"7\n");
+}
+
+#[test]
 fn a_damaged_configuration_is_logged_and_the_previous_one_used() {
     let home = Home::new(&cib_of(&["web"]));
     let mut daemon = home.start(&[]);

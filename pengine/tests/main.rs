@@ -5,6 +5,7 @@
 extern crate pengine_testing;
 
 mod agent;
+mod agent_records;
 mod assumptions;
 mod audit;
 mod bundles;

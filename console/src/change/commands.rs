@@ -74,7 +74,10 @@ impl Command {
         match self {
             Self::Set(path, value) => set_value(cib, path, value.as_deref()).is_ok(),
             Self::Define(text) => load(cib, text, &options(LoadMode::Add)).is_ok(),
-            Self::Load(text, _) => load(cib, text, &options(LoadMode::Update)).is_ok(),
+            Self::Load(text, _) => {
+                let live = cib.clone();
+                load(cib, text, &options(LoadMode::Update)).map(|_| pengine::AgentRecords::keep(&live, cib)).is_ok()
+            }
             Self::Delete(ids) => remove(cib, ids).is_ok(),
         }
     }

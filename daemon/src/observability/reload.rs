@@ -1,5 +1,7 @@
 //! Reads the configuration file again, and opens the log again.
 
+use pengine::AgentRecords;
+use pengine::cib::EditableCib;
 use pengine_control::{Change, CibChange, Refusal, Reply, Request, Version};
 use tokio::task::spawn_blocking;
 use tracing::{info, warn};
@@ -66,7 +68,17 @@ async fn reload(inbox: Inbox, file: CibFile) -> Result<Reloaded, ReloadError> {
     let reader = file.clone();
     let read = spawn_blocking(move || reader.read().map(|text| reader.has_changed(&text).then_some(text)));
     let Some(xml) = read.await?? else { return Ok(Reloaded::Unchanged) };
-    let change = Change::Cib(CibChange::Replace { xml: xml.clone(), base: None });
+    let live = match inbox.request(Request::Cib { section: None }).await {
+        Reply::Cib { xml, .. } => xml,
+        reply => return Err(refusal(reply).into()),
+    };
+    let mut new = xml.clone();
+    let with_records = spawn_blocking(move || {
+        let live = EditableCib::parse(&live).map_err(|error| Refusal::Invalid { reason: error.to_string() })?;
+        AgentRecords::keep_in_xml(&live, &mut new).notes().iter().for_each(|note| info!("{note}"));
+        Ok::<_, Refusal>(new)
+    });
+    let change = Change::Cib(CibChange::Replace { xml: with_records.await??, base: None });
     match inbox.request(Request::Change { change, dry_run: false }).await {
         Reply::Changed { version } => {
             if let Err(error) = spawn_blocking(move || file.remember(&xml)).await? {
@@ -74,8 +86,15 @@ async fn reload(inbox: Inbox, file: CibFile) -> Result<Reloaded, ReloadError> {
             }
             Ok(Reloaded::Replaced(version))
         }
-        Reply::Refused(refusal) => Err(refusal.into()),
-        reply => Err(Refusal::Invalid { reason: format!("unexpected answer: {reply:?}") }.into()),
+        reply => Err(refusal(reply).into()),
+    }
+}
+
+/// Why an answer is not the expected one.
+fn refusal(reply: Reply) -> Refusal {
+    match reply {
+        Reply::Refused(refusal) => refusal,
+        reply => Refusal::Invalid { reason: format!("unexpected answer: {reply:?}") },
     }
 }
 
@@ -89,9 +108,13 @@ mod tests {
     /// Answers each change, and counts them.
     async fn answer(mut receiver: InboxReceiver, reply: Reply) -> usize {
         let mut changes = 0;
-        while let Some(Input::Request(Request::Change { dry_run: false, .. }, answer)) = receiver.inputs.recv().await {
-            changes += 1;
-            answer.send(reply.clone()).unwrap();
+        while let Some(Input::Request(request, answer)) = receiver.inputs.recv().await {
+            if matches!(request, Request::Change { dry_run: false, .. }) {
+                changes += 1;
+                answer.send(reply.clone()).unwrap();
+            } else {
+                answer.send(Reply::Cib { xml: crate::disk::EMPTY.to_owned(), version: Version::default() }).unwrap();
+            }
         }
         changes
     }

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::CibError;
 use pengine::agent::SecretNames;
 use pengine::cib::{EditableCib, ElementRef, TimeZone, format_utc};
 use pengine::crm_language::{ChangeKind, CommandChange, difference, difference_hiding};
+use pengine::{AgentRecords, CibError};
 use pengine_control::SavedConfiguration;
 use serde::Serialize;
 
@@ -79,7 +79,10 @@ impl Entry {
     /// so an old value could get outdated data promoted.
     #[must_use]
     pub fn may_be_of_agent(&self) -> bool {
-        self.program.as_deref() == Some("crm_attribute") && self.changes.iter().any(|change| change.element.starts_with("node "))
+        // Unlike a file, the log knows the program. So it also protects the node attributes whose names tell nothing.
+        let is_of_node = self.changes.iter().any(|change| change.element.starts_with("node "));
+        self.program.as_deref() == Some("crm_attribute")
+            && (is_of_node || !AgentRecords::between(&self.before, &self.after).is_empty())
     }
 
     /// What it did, as a sentence without subject.

@@ -21,6 +21,9 @@ mod schedule;
 pub mod transition;
 
 #[cfg(feature = "check")]
+#[doc(hidden)]
+pub use analysis::agent_records::AgentRecords;
+#[cfg(feature = "check")]
 pub use analysis::check;
 pub use analysis::fence_devices::FenceDevice;
 #[doc(hidden)]

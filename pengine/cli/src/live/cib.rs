@@ -4,12 +4,14 @@ use std::path::PathBuf;
 use std::time::Instant;
 
 use clap::{Args, Subcommand};
+use pengine::AgentRecords;
 use pengine_control::{Change, CibChange, Reply, Request, Version, exit_status};
 use pengine_controller::core::with_own_schema;
 use serde_json::json;
 
 use super::super::CommandError;
 use super::super::input::Source;
+use super::super::output::print_note;
 use super::change::ChangeArgs;
 use super::change::Submission;
 use super::compat::stop_removed;
@@ -98,12 +100,13 @@ impl CibArgs {
             CibCommand::Replace { file, args, stop_first } => {
                 let is_forced = args.change.is_forced();
                 let source = Source::of(file);
-                let xml = source.read_text()?;
+                let mut xml = source.read_text()?;
                 let base = if is_forced {
                     None
                 } else {
                     args.base.map_or_else(|| base_version(daemon, &source, &xml), |base| Ok(Some(base)))?
                 };
+                keep_records(daemon, &mut xml)?;
                 let deadline = args.change.deadline();
                 let base = if *stop_first { stop_removed(daemon, &xml, base, (&args.change, &[]), deadline)? } else { base };
                 args.make(daemon, CibChange::Replace { xml, base }, *stop_first, deadline)
@@ -114,6 +117,20 @@ impl CibArgs {
             }
         }
     }
+}
+
+/// Gives a CIB what agents have recorded. If it is a copy of the present configuration, each difference is the user's own edit.
+fn keep_records(daemon: &Daemon, xml: &mut String) -> Result<(), CommandError> {
+    let (live, version) = daemon.configuration()?;
+    if version_of(xml).map(configuration) != Some(configuration(version)) {
+        AgentRecords::keep_in_xml(&live, xml).notes().into_iter().for_each(print_note);
+    }
+    Ok(())
+}
+
+/// The part of a version that changes with the configuration.
+fn configuration(version: Version) -> (u32, u32) {
+    (version.admin_epoch, version.epoch)
 }
 
 /// Returns the version that a file may replace: the version in the file, or the current one if the file's is newer.
@@ -127,7 +144,6 @@ fn base_version(daemon: &Daemon, source: &Source, xml: &str) -> Result<Option<Ve
             other => return Err(unexpected_reply(other)),
         },
     };
-    let configuration = |version: Version| (version.admin_epoch, version.epoch);
     if configuration(file_version) < configuration(current) {
         let reason = format_args!(
             "the CIB from {} is based on version {file_version}, but the configuration has since changed to version {current}; \

@@ -32,11 +32,15 @@ pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, Value
 #[doc(hidden)]
 pub use model::{Activity, AgentModel, DataLock, Instance, Reply};
 pub use name::{AgentClass, AgentName, AgentNameError};
+#[doc(hidden)]
+pub use needs::needs_all_nodes_at_start;
 pub(crate) use needs::{Need, has_need};
 pub use parse::MetadataError;
 #[doc(hidden)]
 pub(crate) use secret::NUMBERED_MASK;
 pub use secret::{HIDDEN_VALUE, STORED_SECRET, SecretNames, SecretValues, SourceText};
+#[cfg(feature = "check")]
+pub(crate) use states::{is_kept_by_agent, is_setting_of_agent};
 pub(crate) use states::{is_state_attribute, state_reading};
 pub use time::ActionTime;
 

@@ -25,6 +25,8 @@ pub(crate) enum Need {
     NoMonitor,
     /// It doesn't start a former primary again until somebody has repaired its data.
     RepairAfterSwitchover,
+    /// It elects a primary among the nodes that are there, so a cold start has to wait for all of them.
+    AllNodesAtStart,
     /// The device cuts a node off its storage, so it needs `provides=unfencing`.
     Unfencing,
     /// The device can't make sure that a node is off, so another one has to follow it.
@@ -36,8 +38,8 @@ pub(crate) enum Need {
 }
 
 use Need::{
-    Address, AnotherDevice, Cloned, DrbdDevices, Fencing, Freeze, LockManager, NoMonitor, Notifications, Promotable,
-    RepairAfterSwitchover, RoleMonitors, Storage, Unfencing, WatchesNetwork,
+    Address, AllNodesAtStart, AnotherDevice, Cloned, DrbdDevices, Fencing, Freeze, LockManager, NoMonitor, Notifications,
+    Promotable, RepairAfterSwitchover, RoleMonitors, Storage, Unfencing, WatchesNetwork,
 };
 
 /// The agents by their types.
@@ -69,7 +71,7 @@ const AGENTS: &[(&str, &[Need])] = &[
     ("IPaddr2", &[Address]),
     ("IPv6addr", &[Address]),
     ("o2cb", &[Storage, Cloned]),
-    ("pgsqlms", &[Promotable, Notifications, RoleMonitors]),
+    ("pgsqlms", &[Promotable, Notifications, RoleMonitors, AllNodesAtStart]),
     ("pgsql", &[Notifications, RoleMonitors, RepairAfterSwitchover]),
     ("mysql", &[Notifications, RoleMonitors]),
     ("mariadb", &[Notifications, RoleMonitors]),
@@ -95,4 +97,10 @@ const AGENTS: &[(&str, &[Need])] = &[
 /// Whether the agent with this type has a need.
 pub(crate) fn has_need(agent: &str, need: Need) -> bool {
     AGENTS.iter().any(|(name, needs)| *name == agent && needs.contains(&need))
+}
+
+/// Whether the agent with this type can promote outdated data if a cold start doesn't wait for all nodes.
+#[must_use]
+pub fn needs_all_nodes_at_start(agent: &str) -> bool {
+    has_need(agent, AllNodesAtStart)
 }

@@ -20,6 +20,18 @@ pub(crate) fn is_state_attribute(agent: &str, resource: &str, name: &str) -> boo
     }
 }
 
+/// Whether an agent writes a node attribute or a cluster property, with its state or with what it has found out.
+#[cfg(feature = "check")]
+pub(crate) fn is_kept_by_agent(agent: &str, resource: &str, name: &str) -> bool {
+    is_state_attribute(agent, resource, name) || agent.starts_with("SAPHana") && name.starts_with("hana_")
+}
+
+/// Whether administrators set a node attribute for an agent, although it is named after the resource.
+#[cfg(feature = "check")]
+pub(crate) fn is_setting_of_agent(agent: &str, name: &str) -> bool {
+    matches!(agent, "mysql" | "mariadb") && name.ends_with("_mysql_master_IP")
+}
+
 /// The state attributes of one node.
 pub(crate) type State<'s> = &'s [(String, String)];
 

@@ -1,5 +1,7 @@
 //! Features built on the scheduler: simulation, recording results in the CIB, explanations, audits, and checks of configurations.
 
+#[cfg(feature = "check")]
+pub mod agent_records;
 pub mod audit;
 pub mod blocked;
 pub mod careful;

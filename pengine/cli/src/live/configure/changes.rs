@@ -191,8 +191,11 @@ pub(super) fn load_text(
             let error = language_errors::report(text, name, &errors);
             CommandError { message: format!("{}; nothing was changed", error.message), ..error }
         })?;
+        // A command that is typed names only what it is meant to change.
+        let notes = if mode == LoadMode::Add { Vec::new() } else { document.keep_records(&before, &mut cib).notes() };
         if std::mem::take(&mut is_first) {
             language_errors::warn(text, name, &warnings);
+            notes.into_iter().for_each(print_note);
             document.check_agents(&before, &cib, edit)?;
         }
         check_file(

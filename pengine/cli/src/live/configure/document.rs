@@ -2,12 +2,12 @@
 
 use std::path::Path;
 
-use pengine::Cib;
 use pengine::check::check;
 use pengine::cib::storable::check_element;
 use pengine::cib::{EditableCib, write_xml};
 use pengine::crm_language::{WriteOptions, is_language, put_nodes_online, write};
 use pengine::simulate::{SessionOptions, simulate};
+use pengine::{AgentRecords, Cib};
 use pengine_control::{Change, CibChange, Version};
 use pengine_host::time_zone::with_assumed_zone;
 
@@ -44,6 +44,13 @@ impl<'d> Document<'d> {
             }
             Self::Cluster(daemon) => daemon.configuration().map(|(cib, version)| (cib, Some(version))),
         }
+    }
+
+    /// Gives a loaded configuration what agents have recorded. A file with a status counts as live, because it may be a shadow or
+    /// working copy that goes back to its cluster.
+    pub fn keep_records(&self, before: &EditableCib, loaded: &mut EditableCib) -> AgentRecords {
+        let has_status = before.root().child("status").is_some_and(|status| status.child("node_state").is_some());
+        if has_status || matches!(self, Self::Cluster(_)) { AgentRecords::keep(before, loaded) } else { AgentRecords::default() }
     }
 
     /// Compares changed resources with their agents. A file may be for other machines, so it gets only warnings.

@@ -53,6 +53,7 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
         match load(&mut changed, &text, &options) {
             Ok(warnings) => {
                 language_errors::warn(&text, TEXT, &warnings);
+                document.keep_records(&cib, &mut changed).notes().into_iter().for_each(print_note);
                 let result = remove_missing(&mut changed, ids, &text)
                     .and_then(|()| document.check_agents(&cib, &changed, args))
                     .and_then(|()| document.show_plan(&changed, version, args))

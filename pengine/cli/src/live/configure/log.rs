@@ -11,7 +11,7 @@ use pengine_controller::configuration_log::{self, Entry};
 use pengine_host::agents::AgentCatalog;
 
 use super::super::super::input::Source;
-use super::super::super::output::{print_stderr, print_warning};
+use super::super::super::output::{print_note, print_stderr, print_warning};
 use super::super::super::{CommandError, status};
 use super::super::Daemon;
 use super::super::change::confirm;
@@ -82,8 +82,9 @@ pub(super) fn diff(daemon: &Daemon, number: Option<u32>) -> Result<(), CommandEr
 /// Shows what would change if the cluster had the configuration in a file.
 pub(super) fn diff_with_file(daemon: &Daemon, file: &Path) -> Result<(), CommandError> {
     let source = Source::of(file);
-    let saved = source.parse_editable(&source.read_text()?)?;
+    let mut saved = source.parse_editable(&source.read_text()?)?;
     let (present, _) = daemon.configuration()?;
+    Document::Cluster(daemon).keep_records(&present, &mut saved).notes().into_iter().for_each(print_note);
     let changes = difference_hiding(&present, &saved, &AgentCatalog::new().secret_names([present.root(), saved.root()]));
     let text =
         |_| if changes.is_empty() { "The file has the same configuration as the cluster\n".to_owned() } else { lines(&changes) };
