@@ -118,7 +118,9 @@ fn an_outage_alerts_once_in_prometheus_at_a_webhook_and_in_nagios() {
     assert!(nagios(&home, 1).starts_with("PENGINE WARNING - "));
 
     daemon.crash();
-    assert!(nagios(&home, 3).starts_with("PENGINE UNKNOWN - "));
+    assert!(nagios(&home, 2).starts_with("PENGINE CRITICAL - can't reach the daemon"));
+    let wrong = run(&home, "status --nagios --no-such-option");
+    assert!(wrong.status.code() == Some(3) && wrong.stdout.starts_with(b"PENGINE UNKNOWN - "), "{wrong:?}");
     wait_for("alert", || prometheus.series(r#"ALERTS{alertstate="firing",alertname="ClusterUnreachable"}"#)?.pop());
 }
 

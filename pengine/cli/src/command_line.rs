@@ -25,6 +25,12 @@ pub(super) fn asks_for_json(arguments: &[OsString]) -> bool {
         || arguments.windows(2).any(|pair| pair[0] == "--output-as" && pair[1] == "json")
 }
 
+/// Whether the arguments have `--nagios`.
+pub(super) fn asks_for_nagios(arguments: &[OsString]) -> bool {
+    let mut options = arguments.iter().take_while(|word| *word != "--");
+    options.any(|word| word.to_string_lossy().split('=').next() == Some("--nagios"))
+}
+
 /// Joins arguments to a command line, and quotes those with special characters (SIM-150).
 pub(super) fn quote(arguments: &[OsString]) -> String {
     let words: Vec<String> =

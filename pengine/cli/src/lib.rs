@@ -156,11 +156,16 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
             let status = if error.use_stderr() { status::USAGE } else { 0 };
             // If this can't be written, there is no way to report it.
             let _ = error.print();
+            let text = error.to_string();
+            let problem = text.lines().next().unwrap_or_default().trim_start_matches("error: ");
+            if error.use_stderr() && command_line::asks_for_nagios(arguments) {
+                return live::nagios::wrong_usage(problem);
+            }
             if error.use_stderr()
                 && command_line::asks_for_json(arguments)
                 && arguments.get(1).is_some_and(|name| name != SIMULATE)
             {
-                print_error_as_json(error.to_string().lines().next().unwrap_or_default().trim_start_matches("error: "), status);
+                print_error_as_json(problem, status);
             }
             return status;
         }

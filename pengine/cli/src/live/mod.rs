@@ -12,7 +12,7 @@ mod fence;
 mod health;
 mod interruption;
 mod moves;
-mod nagios;
+pub(crate) mod nagios;
 mod node;
 pub(super) mod node_removal;
 pub(super) mod other_inputs;

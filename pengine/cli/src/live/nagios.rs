@@ -3,8 +3,8 @@
 use pengine::base_name;
 use pengine_controller::verdict::Issue;
 
-use super::super::CommandError;
 use super::super::output::print_stdout;
+use super::super::{CommandError, status};
 use super::Daemon;
 use super::health::StatusReport;
 use super::palette::Tone;
@@ -32,10 +32,20 @@ impl State {
 /// Prints one line, and returns the exit status. An error is a result too, because Nagios reads only the standard output.
 pub(super) fn check(daemon: &Daemon) -> u8 {
     let report = daemon.connect_with_timeout().and_then(|mut client| StatusReport::ask(daemon, &mut client));
-    let (state, text, data) = match report {
-        Ok(report) => (state_of(&report), summary(&report), performance_data(&report)),
-        Err(CommandError { message, .. }) => (State::Unknown, message, String::new()),
-    };
+    match report {
+        Ok(report) => print(state_of(&report), &summary(&report), &performance_data(&report)),
+        // The daemon is the service that is checked. Other errors are those of the check itself.
+        Err(CommandError { status: status::DISCONNECTED, message, .. }) => print(State::Critical, &message, ""),
+        Err(CommandError { message, .. }) => print(State::Unknown, &message, ""),
+    }
+}
+
+/// Reports a wrong command line, and returns the exit status.
+pub(crate) fn wrong_usage(problem: &str) -> u8 {
+    print(State::Unknown, problem, "")
+}
+
+fn print(state: State, text: &str, data: &str) -> u8 {
     // A bar would begin the performance data.
     let text = text.replace('|', "/").replace(char::is_control, " ");
     print_stdout(format!("PENGINE {} - {text}{data}\n", state.word())).map_or(State::Unknown, |_| state) as u8
