@@ -26,6 +26,7 @@ impl Machines {
         machines.program("ssh", &ssh);
         // This corosync accepts every configuration, so the tests don't depend on the installed one.
         machines.program("corosync", "#!/bin/sh\n");
+        machines.program("id", "#!/bin/sh\necho \"${USER_ID:-0}\"\n");
         machines
     }
 
@@ -101,7 +102,7 @@ fn a_machine_joins_a_cluster() {
     let here = configuration(&machines.folder("alice"));
     assert!(here.contains("ring0_addr: 192.0.2.1") && here.contains("nodeid: 3") && !here.contains("two_node"), "{here}");
     assert_eq!([configuration(&bob), configuration(&carol)], [here.clone(), here]);
-    assert!(bob.join("reloaded").exists());
+    assert!(bob.join("reloaded").exists() && text.contains("add 'wait_for_all: 1'"), "{text}");
     assert_eq!(fs::read(carol.join("authkey")).unwrap().len(), 256);
     let (status, text) = machines.run(&["join", "bob"]);
     assert!(status == Some(64) && text.contains("--address 192.0.2.1"), "{text}");
@@ -324,6 +325,46 @@ fn the_doctor_names_a_node_in_another_time_zone() {
     machines.program("ssh", &SSH.replace("sh -c", "OFFSET=+0930 sh -c"));
     let (status, text) = machines.run(&["doctor"]);
     assert!(status == Some(1) && text.starts_with("bob: the time zone differs"), "{text}");
+}
+
+/// Lets ssh log in to all other machines as an ordinary user.
+fn without_root_by_ssh(machines: &Machines) {
+    let ssh = fs::read_to_string(machines.folder("ssh")).unwrap();
+    machines.program("ssh", &ssh.replace("sh -c", "USER_ID=1000 OFFSET=+0930 sh -c"));
+}
+
+#[test]
+fn no_machine_is_changed_unless_all_grant_the_rights() {
+    let machines = under_pacemaker("");
+    without_root_by_ssh(&machines);
+    let calls = machines.folder("calls");
+    machines.program("systemctl", &format!("#!/bin/sh\ncase $1 in show | is-*) ;; *) echo $* >>{} ;; esac\n", calls.display()));
+    for command in ["stop", "start", "adopt", "hand-back", "remote-key"] {
+        for words in [&[command][..], &[command, "--dry-run"]] {
+            let (status, text) = machines.run(words);
+            assert!(
+                status == Some(77) && text.contains("nothing was changed") && text.contains("to bob as root"),
+                "{words:?}: {text}"
+            );
+        }
+    }
+    assert!(!calls.exists());
+}
+
+#[test]
+fn the_doctor_finds_nothing_that_it_could_not_see() {
+    let machines = under_pacemaker("");
+    without_root_by_ssh(&machines);
+    machines.program("pengine", "#!/bin/sh\n");
+    machines.program("date", "#!/bin/sh\necho \"${OFFSET:-+0100}\"\n");
+    let (status, text) = machines.run(&["doctor"]);
+    assert!(
+        status == Some(1) && text.starts_with("bob: not examined: ssh doesn't log in") && text.lines().count() == 1,
+        "{text}"
+    );
+    machines.program("id", "#!/bin/sh\necho 1000\n");
+    let (status, text) = machines.run(&["doctor"]);
+    assert!(status == Some(77) && text.contains("run it as root"), "{text}");
 }
 
 #[test]

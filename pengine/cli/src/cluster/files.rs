@@ -6,13 +6,14 @@ use std::fs::{self, File};
 use std::io::{ErrorKind, Read as _};
 use std::path::{Path, PathBuf};
 
+use pengine_control::exit_status::NOT_ALLOWED;
 use pengine_host::files::{Durability, NewFile};
 
 use super::super::{CommandError, status};
-use super::DIRECTORY;
 use super::corosync_check::{self, quote};
 use super::corosync_conf::Section;
 use super::machine::Machine;
+use super::{DIRECTORY, rights};
 
 const CONFIGURATION: &str = "corosync.conf";
 const KEY: &str = "authkey";
@@ -77,6 +78,20 @@ pub(super) struct Folder<'a> {
 }
 
 impl Folder<'_> {
+    /// Fails unless the user may change these files. Corosync's own directory takes root, who also has to reload corosync.
+    pub(super) fn check_rights(&self) -> Result<(), CommandError> {
+        let machine = Machine { address: self.address };
+        if self.directory == Path::new(DIRECTORY) {
+            return rights::require_root(machine, &machine.text("id -u")?);
+        }
+        let directory = self.directory.display().to_string();
+        let existing = format!(r#"at={}; until [ -e "$at" ]; do at=$(dirname "$at"); done"#, quote(&directory));
+        if machine.text(&format!(r#"{existing}; [ -w "$at" ] || echo denied"#))?.is_empty() {
+            return Ok(());
+        }
+        Err(CommandError::new(NOT_ALLOWED, format_args!("{directory} can't be written on {}", self.machine())))
+    }
+
     /// Reads the current configuration, if there is one.
     pub(super) fn current_configuration(&self) -> Result<Option<String>, CommandError> {
         Ok(self.read_if_present(CONFIGURATION)?.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()))

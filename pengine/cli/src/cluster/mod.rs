@@ -13,6 +13,7 @@ mod patience;
 mod remote_key;
 mod remote_nodes;
 pub(super) mod report;
+mod rights;
 mod roll;
 mod setup;
 mod shutdown;
@@ -33,7 +34,7 @@ use self::roll::RollArgs;
 use self::shutdown::{StartArgs, StopArgs};
 use super::live::node_removal;
 use super::live::steering::Steering;
-use super::output::print_stdout;
+use super::output::{print_note, print_stdout};
 use super::socket::SocketArg;
 use super::{CommandError, status};
 
@@ -57,8 +58,8 @@ Examples:
     pengine cluster join 192.0.2.11 --address 192.0.2.13
   Add a machine without corosync as a remote node:
     pengine cluster add-remote dave=192.0.2.21
-  Upgrade and reboot one node after the other:
-    pengine cluster roll --reboot -- apt-get --yes upgrade
+  Reboot one node after the other; 'roll --help' shows how to patch them:
+    pengine cluster roll --reboot
   Take the whole cluster down, and up again:
     pengine cluster stop
     pengine cluster start
@@ -227,6 +228,7 @@ impl ClusterArgs {
     }
 
     fn join(&self, member: &str, addresses: &[String], is_forced: bool) -> Result<(), CommandError> {
+        check_rights(&[self.folder(None), self.folder(Some(member))])?;
         let files = self.folder(Some(member)).read()?;
         let mut configuration = parse(&files)?;
         let is_other_cluster = |text: &String| {
@@ -247,7 +249,14 @@ impl ClusterArgs {
             self.install(&files, &[self.folder(None)])?;
         } else {
             check_links(&node, &nodes, member)?;
+            let has_waited = configuration.waits_for_all();
             configuration.add_node(&node);
+            if has_waited && !configuration.waits_for_all() {
+                print_note(
+                    "without two_node, corosync no longer waits for all nodes after a power cut. If the cluster replicates a database, \
+                     add 'wait_for_all: 1' to the quorum section of corosync.conf, and run 'pengine cluster propagate'",
+                );
+            }
             let files = Files { configuration: configuration.to_string(), ..files };
             let mut folders = vec![self.folder(None)];
             folders.extend(self.others(&nodes, &node));
@@ -358,6 +367,7 @@ impl ClusterArgs {
 
     /// Installs files in all folders. If corosync refuses them on one machine, nothing changes on any.
     fn install(&self, files: &Files, folders: &[Folder<'_>]) -> Result<(), CommandError> {
+        check_rights(folders)?;
         let (directory, key) = (self.directory.display(), files.key_name());
         let key_path = self.directory.join(&key).display().to_string();
         if self.dry_run {
@@ -384,6 +394,11 @@ impl ClusterArgs {
             }
         })
     }
+}
+
+/// Fails unless all of these folders can be reached and changed.
+fn check_rights(folders: &[Folder<'_>]) -> Result<(), CommandError> {
+    rights::on_all(folders.iter().map(Folder::check_rights))?.into_iter().collect()
 }
 
 /// A node's names in corosync's list and in the cluster, given one of them. They differ if the node uses its host name.

@@ -104,11 +104,17 @@ impl RemoteKey {
     }
 }
 
+/// Fails unless root can reach all of these machines. Otherwise only some would get the key.
+pub(super) fn require_access<'a>(members: impl Iterator<Item = &'a Member<'a>>) -> Result<(), CommandError> {
+    Setup::of_all(members.map(|member| member.machine))?.into_iter().try_for_each(|setup| setup.map(drop))
+}
+
 /// `pengine cluster remote-key`: gives the key to all nodes, and to the machines at some addresses.
 pub(super) fn hand_out(members: &[Member<'_>], addresses: &[String], is_dry_run: bool) -> Result<(), CommandError> {
-    let key = RemoteKey::of_cluster(members, is_dry_run)?;
     let others: Vec<Member<'_>> =
         addresses.iter().map(|name| Member { name, machine: Machine { address: Some(name) } }).collect();
+    require_access(members.iter().chain(&others))?;
+    let key = RemoteKey::of_cluster(members, is_dry_run)?;
     others.iter().try_for_each(|other| key.refuse_foreign(*other))?;
     let written = members.iter().chain(&others).map(|member| key.install(*member)).collect::<Result<Vec<bool>, _>>()?;
     match written.iter().rposition(|is_written| *is_written) {

@@ -15,9 +15,9 @@ use super::super::{CommandError, real_now, status};
 use super::handover::Manager;
 use super::machine::{Machine, Member};
 use super::node::Node;
-use super::print_line;
-use super::remote_key::RemoteKey;
+use super::remote_key::{RemoteKey, require_access};
 use super::setup::{STOCK_REMOTE_UNIT, Setup};
+use super::{print_line, rights};
 
 /// Lets Pacemaker's daemon use elliptic curves, unless the site has chosen priorities itself (REMOTE-3b).
 const ALLOW_CURVES: &str = r#"file=/etc/default/pacemaker; [ ! -d /etc/sysconfig ] || [ -e $file ] || file=/etc/sysconfig/pacemaker
@@ -50,8 +50,11 @@ impl AddRemoteArgs {
         let addition = Addition::check(socket, name, text)?;
         let remote = Member { name, machine: Machine { address: Some(address) } };
         let setup = Setup::of(remote.machine).map_err(|error| {
-            let hint =
-                if name == address { format!("\nIf this name can't be resolved, use {name}=ADDRESS") } else { String::new() };
+            let hint = if name == address && !rights::is_lacking(&error) {
+                format!("\nIf this name can't be resolved, use {name}=ADDRESS")
+            } else {
+                String::new()
+            };
             CommandError::new(error.status, format_args!("{}{hint}", error.message))
         })?;
         let Some(unit) = setup.remote_unit() else {
@@ -63,6 +66,7 @@ impl AddRemoteArgs {
         if setup.is_managed() {
             return refuse(format!("a cluster manages {address} already. Take the machine out of that cluster first"));
         }
+        require_access(members.iter())?;
         let key = RemoteKey::of_cluster(members, is_dry_run)?;
         for member in members.iter().chain([&remote]) {
             key.install(*member)?;

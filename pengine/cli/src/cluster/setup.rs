@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::super::CommandError;
 use super::machine::Machine;
+use super::rights;
 
 /// Prints lines of the form `name=value`.
 const SCRIPT: &str = include_str!("setup.sh");
@@ -16,8 +17,17 @@ pub(super) const STOCK_REMOTE_UNIT: &str = "pacemaker_remote";
 pub(super) struct Setup(BTreeMap<String, String>);
 
 impl Setup {
+    /// Only root gets one. Another user would take all that it can't read for missing.
     pub(super) fn of(machine: Machine<'_>) -> Result<Self, CommandError> {
-        Ok(Self::parse(&String::from_utf8_lossy(&machine.run("sh -s", SCRIPT.as_bytes())?)))
+        let setup = Self::parse(&String::from_utf8_lossy(&machine.run("sh -s", SCRIPT.as_bytes())?));
+        rights::require_root(machine, setup.text("user-id")).map(|()| setup)
+    }
+
+    /// For a command that changes these machines. Fails if rights are missing on any, and has an error for each that can't be reached.
+    pub(super) fn of_all<'a>(
+        machines: impl IntoIterator<Item = Machine<'a>>,
+    ) -> Result<Vec<Result<Self, CommandError>>, CommandError> {
+        rights::on_all(machines.into_iter().map(Self::of))
     }
 
     pub(super) fn parse(text: &str) -> Self {

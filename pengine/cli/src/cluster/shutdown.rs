@@ -45,15 +45,15 @@ struct Machines<'a> {
 }
 
 impl<'a> Machines<'a> {
-    fn find(members: &[Member<'a>]) -> Self {
+    fn find(members: &[Member<'a>]) -> Result<Self, CommandError> {
         let mut machines = Self { reached: Vec::new(), absent: Vec::new() };
-        for member in members {
-            match Setup::of(member.machine) {
+        for (member, setup) in members.iter().zip(Setup::of_all(members.iter().map(|member| member.machine))?) {
+            match setup {
                 Ok(setup) => machines.reached.push((*member, setup)),
                 Err(error) => machines.absent.push((member.name, error.message)),
             }
         }
-        machines
+        Ok(machines)
     }
 
     fn names(&self) -> String {
@@ -91,7 +91,7 @@ impl<'a> Machines<'a> {
 
 impl StopArgs {
     pub(super) fn run(&self, members: &[Member<'_>], steering: &Steering, is_dry_run: bool) -> Result<(), CommandError> {
-        let machines = Machines::find(members);
+        let machines = Machines::find(members)?;
         let status = machines.runs_here().then(|| steering.status()).transpose()?;
         machines.require_all(status.as_ref(), "They would go on alone, or be fenced when the cluster starts again.")?;
         let elsewhere = machines.reached.iter().find(|(_, setup)| setup.is_active("pengined"));
@@ -151,7 +151,7 @@ impl StopArgs {
 
 impl StartArgs {
     pub(super) fn run(&self, members: &[Member<'_>], steering: &Steering, is_dry_run: bool) -> Result<(), CommandError> {
-        let (machines, patience) = (Machines::find(members), Patience(self.timeout));
+        let (machines, patience) = (Machines::find(members)?, Patience(self.timeout));
         let advice = "The cluster would fence them. To go on without them, run 'systemctl start corosync pengined' on the other nodes. When \
                       the missing ones are fenced, or confirmed with 'pengine node confirm-off', run this command again.";
         machines.require_all(machines.runs_here().then(|| steering.status()).transpose()?.as_ref(), advice)?;

@@ -67,13 +67,14 @@ impl<'a> Handover<'a> {
             Kind::HandBack => (Manager::Pengined, Manager::Pacemaker, "hand-back"),
             Kind::RestartDaemon => (Manager::Pengined, Manager::Pengined, "restart-daemon"),
         };
-        let members = members.iter().map(|member| {
+        let setups = Setup::of_all(members.iter().map(|member| member.machine))?;
+        let members = members.iter().zip(setups).map(|(member, setup)| {
             let unreachable = |error: CommandError| {
                 let problem =
                     format_args!("nothing was changed, because {} is off or can't be reached: {}", member.name, error.message);
                 CommandError::new(error.status, problem)
             };
-            Ok((*member, Setup::of(member.machine).map_err(unreachable)?))
+            Ok((*member, setup.map_err(unreachable)?))
         });
         Ok(Self { from, to, record: Record(name), members: members.collect::<Result<_, CommandError>>()? })
     }

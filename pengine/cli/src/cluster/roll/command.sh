@@ -18,7 +18,9 @@ case $verb in
     : >"$folder/output"
     echo "$attempt" >"$folder/attempt"
     PENGINE_NODE=$1
-    export PENGINE_NODE
+    # Nobody could answer the questions of Debian's packages.
+    DEBIAN_FRONTEND=noninteractive
+    export PENGINE_NODE DEBIAN_FRONTEND
     shift
     cd /
     # shellcheck disable=SC2016 # The inner shell expands these.

@@ -39,7 +39,7 @@ Examples:
   Show the order of the nodes, and what each resource would lose:
     pengine cluster roll --dry-run --reboot
   Upgrade and reboot all nodes:
-    pengine cluster roll --reboot -- apt-get --yes upgrade
+    pengine cluster roll --reboot -- sh -c 'apt-get update --error-on=any && apt-get upgrade --yes --with-new-pkgs -o Dpkg::Options::=--force-confold'
   Run a shell command on two nodes:
     pengine cluster roll --node alice --node bob -- sh -c 'dnf --assumeyes upgrade && sync'
   Continue after a problem, or show the result of the last roll:
@@ -138,6 +138,7 @@ impl RollArgs {
         let named: Vec<Target> = self.nodes.iter().map(|name| site.target(name)).collect::<Result<_, _>>()?;
         let mut targets = site.targets(&cib);
         targets.retain(|target| named.is_empty() || named.iter().any(|named| named.name == target.name));
+        site.require_rights(&targets)?;
         let rest = site.patience.rest(&site.steering)?;
         let turns = site.plan(&rest, &targets, task.reboots, &leniency);
         site.check(&rest, &targets, &turns, &leniency)
@@ -174,6 +175,9 @@ impl RollArgs {
             }
             record.left.retain(|name| named.iter().any(|target| target.name == *name));
         }
+        // A node that the cluster can't name now is reported in its turn.
+        let names = record.left.iter().chain(record.current.iter().map(|visit| &visit.node));
+        site.require_rights(&names.filter_map(|name| site.target(name).ok()).collect::<Vec<_>>())?;
         record.task = task.unwrap_or(record.task);
         record.leniency = self.leniency(site, record.leniency)?;
         print_line(&format!("This roll began at {}, and is not finished: {}", time::text(record.began), record.task.line()))?;

@@ -127,6 +127,12 @@ impl Site<'_> {
         plan(&rest.cib, &rest.settings, Request { nodes: &nodes, last, premises, measurements })
     }
 
+    /// Fails unless the roll is root on these machines and on this one. One that can't be reached may only be rebooting.
+    pub(super) fn require_rights(&self, targets: &[Target]) -> Result<(), CommandError> {
+        let others = targets.iter().filter(|target| !target.is_here()).map(Target::machine);
+        Setup::of_all([Machine { address: None }].into_iter().chain(others)).map(drop)
+    }
+
     /// Fails unless the cluster is healthy, and can do without each of these nodes in its turn.
     pub(super) fn check(&self, rest: &Rest, targets: &[Target], turns: &[Turn], leniency: &Leniency) -> Result<(), CommandError> {
         let survey = leniency.survey(rest);
