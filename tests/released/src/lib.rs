@@ -1,4 +1,4 @@
-//! Uses each public item of the releases 160d11f, 684e2a44 and 73a44d80 as a program of their time could.
+//! Uses each public item of the releases 160d11f, 684e2a44, 73a44d80 and 0abdb427 as a program of their time could.
 //!
 //! If this crate doesn't compile, a change breaks such programs. Take the change back; don't edit the generated modules.
 // Nothing here is ever called, and released items may be deprecated.

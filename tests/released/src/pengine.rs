@@ -3190,3 +3190,264 @@ const _: () = { fn pin(value: &pengine::why_not::WhyNot) { match value {
 const _: fn(&pengine::why_not::WhyNot) -> String = <pengine::why_not::WhyNot>::to_text;
 const _: fn(&pengine::why_not::WhyNot) -> serde_json::Result<String> = <pengine::why_not::WhyNot>::to_json;
 const _: () = { fn pin(value: pengine::why_not::WhyNot) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: fn(&pengine::Cib, &pengine::config::ConfigBuilder) -> std::result::Result<pengine::Cib, pengine::config::ConfigError> = <pengine::Cib>::with;
+
+const _: () = { fn pin(value: pengine::NodeState) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::hash::Hash { value } };
+const _: () = { fn pin<'de>(value: pengine::NodeState) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin<'de>(value: pengine::agent::AgentName) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: pengine::agent::SecretValues) -> impl Clone + Default + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::audit::Assumption) { match value {
+    pengine::audit::Assumption::NoLiveState => { }
+    pengine::audit::Assumption::PromotionScores(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::AgentAttributes(f0) => { let _: Is<Vec<(String, String)>> = type_of(f0); }
+    pengine::audit::Assumption::UnsetAttributes(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::Tickets(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::FencingWorks => { }
+    pengine::audit::Assumption::LostNodesAreOff => { }
+    pengine::audit::Assumption::Quorum { needed, nodes } => { let _: Is<usize> = type_of(needed); let _: Is<usize> = type_of(nodes); }
+    pengine::audit::Assumption::QuorumDevice => { }
+    pengine::audit::Assumption::AcceptedLosses(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::NeedNoMonitor(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::FencingKeepsFailing(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Assumption::ClientNetworkWorks(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine::audit::Caveat) { match value {
+    pengine::audit::Caveat::Unfenceable(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Caveat::Unmonitored(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Caveat::Obstacles { node, devices, .. } => { let _: Is<String> = type_of(node); let _: Is<Vec<(String, String)>> = type_of(devices); }
+    pengine::audit::Caveat::NoWatchdog => { }
+    pengine::audit::Caveat::NeverJoined(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Caveat::Leftovers(f0) => { let _: Is<Vec<String>> = type_of(f0); }
+    pengine::audit::Caveat::UntiedStorage(f0) => { let _: Is<String> = type_of(f0); }
+    _ => {}
+} } };
+
+const _: fn(pengine::audit::Premises, &str) -> pengine::audit::Premises = <pengine::audit::Premises>::voter;
+
+const _: fn(&pengine::Cib, &pengine::Settings) -> pengine::audit::Verdict = pengine::audit::audit;
+
+const _: () = { fn pin(value: pengine::cib::TimeZone) -> impl Clone + Default + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display + std::str::FromStr<Err = pengine::cib::TimeZoneError> { value } };
+const _: () = { fn pin<'de>(value: pengine::cib::TimeZone) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin<'this>(a0: &'this pengine::config::Config) -> impl Iterator<Item = pengine::config::ResourceView<'this>> { <pengine::config::Config>::resources(a0) } };
+const _: for<'this> fn(&'this pengine::config::Config, &str) -> Option<pengine::config::ResourceView<'this>> = <pengine::config::Config>::resource;
+const _: () = { fn pin<'this>(a0: &'this pengine::config::Config) -> impl Iterator<Item = pengine::config::NodeView<'this>> { <pengine::config::Config>::nodes(a0) } };
+const _: for<'this> fn(&'this pengine::config::Config, &str) -> Option<pengine::config::NodeView<'this>> = <pengine::config::Config>::node;
+const _: () = { fn pin(value: pengine::config::Config) -> impl Clone + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::config::Config) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: impl std::iter::IntoIterator<Item = impl std::string::ToString>) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::apart(a0, a1) } };
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: &str, a2: &str, a3: impl std::string::ToString) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::set_parameter(a0, a1, a2, a3) } };
+const _: fn(pengine::config::ConfigBuilder, &str, &str) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::unset_parameter;
+const _: fn(pengine::config::ConfigBuilder, &str, &str, u32) -> pengine::config::ConfigBuilder = <pengine::config::ConfigBuilder>::set_need;
+const _: () = { fn pin(a0: pengine::config::ConfigBuilder, a1: &str, a2: &str, a3: impl std::string::ToString) -> pengine::config::ConfigBuilder { <pengine::config::ConfigBuilder>::set_meta(a0, a1, a2, a3) } };
+const _: () = { fn pin(value: pengine::config::ConfigBuilder) -> impl Clone + Default + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::config::ConfigBuilder) -> impl serde::Deserialize<'de> where pengine::config::ConfigBuilder: Default { value } };
+
+const _: () = { fn pin(value: &pengine::config::ConfigError) { match value {
+    pengine::config::ConfigError { problems, mistakes, .. } => { let _: Is<Vec<String>> = type_of(problems); let _: Is<Vec<pengine::config::Mistake>> = type_of(mistakes); }
+} } };
+
+const _: () = { fn pin(value: pengine::config::Fencing) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::config::Fencing) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::config::Mistake) { match value {
+    pengine::config::Mistake { kind, id, .. } => { let _: Is<pengine::config::MistakeKind> = type_of(kind); let _: Is<Option<String>> = type_of(id); }
+} } };
+const _: () = { fn pin(value: pengine::config::Mistake) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::config::MistakeKind) { match value {
+    pengine::config::MistakeKind::Unreadable => { }
+    pengine::config::MistakeKind::InvalidId => { }
+    pengine::config::MistakeKind::Duplicate => { }
+    pengine::config::MistakeKind::Unknown => { }
+    pengine::config::MistakeKind::StillNeeded => { }
+    pengine::config::MistakeKind::TooLarge => { }
+    pengine::config::MistakeKind::Inconsistent => { }
+    pengine::config::MistakeKind::NoFencing => { }
+    pengine::config::MistakeKind::Finding(f0) => { let _: Is<pengine::check::Code> = type_of(f0); }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::config::MistakeKind) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: pengine::config::Monitor) -> impl Clone + From<std::time::Duration> + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::config::Monitor) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: pengine::config::Node) -> impl Clone + From<&'static String> + From<&'static str> + From<String> + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::config::Node) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin<'c>(value: &pengine::config::NodeView<'c>) { match value {
+    pengine::config::NodeView { .. } => { }
+} } };
+const _: () = { fn pin<'c>() { let _: fn(pengine::config::NodeView<'c>) -> &'c str = <pengine::config::NodeView<'c>>::name; } };
+const _: () = { fn pin<'c>() { let _: fn(pengine::config::NodeView<'c>, &str) -> Option<&'c str> = <pengine::config::NodeView<'c>>::attribute; } };
+const _: () = { fn pin<'c>() { let _: fn(pengine::config::NodeView<'c>, &str) -> Option<u32> = <pengine::config::NodeView<'c>>::capacity; } };
+const _: () = { fn pin<'c>(value: pengine::config::NodeView<'c>) -> impl Clone + Copy + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: pengine::config::OnFail) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::config::OnFail) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: pengine::config::Promotion) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::config::Promotion) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: pengine::config::Resource) -> impl Clone + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::config::Resource) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin<'c>(value: &pengine::config::ResourceView<'c>) { match value {
+    pengine::config::ResourceView { .. } => { }
+} } };
+const _: () = { fn pin<'c>() { let _: fn(pengine::config::ResourceView<'c>) -> &'c str = <pengine::config::ResourceView<'c>>::id; } };
+const _: () = { fn pin<'c>() { let _: fn(pengine::config::ResourceView<'c>) -> Option<&'c str> = <pengine::config::ResourceView<'c>>::kind; } };
+const _: () = { fn pin<'c>() { let _: fn(pengine::config::ResourceView<'c>, &str) -> Option<&'c str> = <pengine::config::ResourceView<'c>>::parameter; } };
+const _: () = { fn pin<'c>() { let _: fn(pengine::config::ResourceView<'c>, &str) -> Option<u32> = <pengine::config::ResourceView<'c>>::need; } };
+const _: () = { fn pin<'c>() { let _: fn(pengine::config::ResourceView<'c>, &str) -> Option<&'c str> = <pengine::config::ResourceView<'c>>::meta; } };
+const _: () = { fn pin<'c>(value: pengine::config::ResourceView<'c>) -> impl Clone + Copy + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: pengine::config::Step) -> impl Clone + From<&'static String> + From<&'static str> + From<String> + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: pengine::config::Subject) -> impl Clone + From<&'static String> + From<&'static str> + From<String> + Send + Sync + std::fmt::Debug { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Capacity) { match value {
+    pengine::controller::Capacity { total, used, .. } => { let _: Is<u64> = type_of(total); let _: Is<u64> = type_of(used); }
+} } };
+const _: fn(pengine::controller::Capacity) -> u64 = <pengine::controller::Capacity>::free;
+const _: () = { fn pin(value: pengine::controller::Capacity) -> impl Clone + Copy + Default + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Capacity) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(a0: &str, a1: &str, a2: impl std::string::ToString) -> pengine::controller::Change { <pengine::controller::Change>::parameter(a0, a1, a2) } };
+const _: fn(&str, &str, u32) -> pengine::controller::Change = <pengine::controller::Change>::need;
+const _: fn(&pengine::explain::Measure) -> Option<pengine::controller::Change> = <pengine::controller::Change>::of_measure;
+const _: () = { fn pin(value: pengine::controller::Change) -> impl Clone + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Change) -> impl serde::Deserialize<'de> { value } };
+
+const _: fn(&pengine::controller::Controller) -> pengine::audit::Verdict = <pengine::controller::Controller>::audit;
+const _: fn(&[u8], pengine::controller::Time) -> std::result::Result<pengine::controller::Controller, pengine::controller::Error> = <pengine::controller::Controller>::resume;
+const _: fn(&pengine::controller::Controller) -> pengine::config::Config = <pengine::controller::Controller>::config;
+const _: fn(&pengine::controller::Controller, &str, &str) -> std::result::Result<pengine::why_not::WhyNot, pengine::controller::Error> = <pengine::controller::Controller>::why_not;
+
+const _: fn(&pengine::controller::Error) -> pengine::controller::ErrorKind = <pengine::controller::Error>::kind;
+
+const _: () = { fn pin(value: &pengine::controller::ErrorKind) { match value {
+    pengine::controller::ErrorKind::NotFound => { }
+    pengine::controller::ErrorKind::Invalid => { }
+    pengine::controller::ErrorKind::Conflict => { }
+    pengine::controller::ErrorKind::Unreadable => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::controller::ErrorKind) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::ErrorKind) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: pengine::controller::Event) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Event) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: pengine::controller::Instance) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Instance) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::NodeStatus) { match value {
+    pengine::controller::NodeStatus { name, state, standby, maintenance, capacities, .. } => { let _: Is<String> = type_of(name); let _: Is<pengine::NodeState> = type_of(state); let _: Is<bool> = type_of(standby); let _: Is<bool> = type_of(maintenance); let _: Is<std::collections::BTreeMap<String, pengine::controller::Capacity>> = type_of(capacities); }
+} } };
+const _: () = { fn pin(value: pengine::controller::NodeStatus) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::NodeStatus) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Notice) { match value {
+    pengine::controller::Notice::Failed { work, reason, .. } => { let _: Is<pengine::controller::Work> = type_of(work); let _: Is<String> = type_of(reason); }
+    pengine::controller::Notice::JobClosed { job, .. } => { let _: Is<pengine::controller::Job> = type_of(job); }
+    pengine::controller::Notice::MayLeave { node, .. } => { let _: Is<String> = type_of(node); }
+    pengine::controller::Notice::ChangeRefused { reason, .. } => { let _: Is<String> = type_of(reason); }
+    pengine::controller::Notice::Warning { text, .. } => { let _: Is<String> = type_of(text); }
+    pengine::controller::Notice::Started { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Notice::Stopped { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Notice::Promoted { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Notice::Demoted { resource, node, .. } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); }
+    pengine::controller::Notice::Fenced { node, .. } => { let _: Is<String> = type_of(node); }
+    _ => {}
+} } };
+const _: fn(&pengine::controller::Notice) -> bool = <pengine::controller::Notice>::is_routine;
+
+const _: () = { fn pin(value: &pengine::controller::Overcommitment) { match value {
+    pengine::controller::Overcommitment { node, capacity, total, needed, .. } => { let _: Is<String> = type_of(node); let _: Is<String> = type_of(capacity); let _: Is<u64> = type_of(total); let _: Is<u64> = type_of(needed); }
+} } };
+const _: () = { fn pin(value: pengine::controller::Overcommitment) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Overcommitment) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Preview) { match value {
+    pengine::controller::Preview { work, status, overcommitted, .. } => { let _: Is<Vec<pengine::controller::Work>> = type_of(work); let _: Is<pengine::controller::Status> = type_of(status); let _: Is<Vec<pengine::controller::Overcommitment>> = type_of(overcommitted); }
+} } };
+const _: () = { fn pin(value: pengine::controller::Preview) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Preview) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::Problem) { match value {
+    pengine::controller::Problem { kind, subject, text, cause, .. } => { let _: Is<pengine::controller::ProblemKind> = type_of(kind); let _: Is<Option<String>> = type_of(subject); let _: Is<String> = type_of(text); let _: Is<Option<String>> = type_of(cause); }
+} } };
+const _: () = { fn pin(value: pengine::controller::Problem) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Problem) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::ProblemKind) { match value {
+    pengine::controller::ProblemKind::NoQuorum => { }
+    pengine::controller::ProblemKind::UncleanNode => { }
+    pengine::controller::ProblemKind::CannotFence => { }
+    pengine::controller::ProblemKind::RecentFencing => { }
+    pengine::controller::ProblemKind::Duplicate => { }
+    pengine::controller::ProblemKind::Down => { }
+    pengine::controller::ProblemKind::NoPrimary => { }
+    pengine::controller::ProblemKind::Stuck => { }
+    pengine::controller::ProblemKind::Failed => { }
+    pengine::controller::ProblemKind::Blocked => { }
+    pengine::controller::ProblemKind::Unavailable => { }
+    pengine::controller::ProblemKind::Banned => { }
+    pengine::controller::ProblemKind::Unmanaged => { }
+    pengine::controller::ProblemKind::MissingTicket => { }
+    pengine::controller::ProblemKind::Probing => { }
+    pengine::controller::ProblemKind::Other => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine::controller::ProblemKind) -> impl Clone + Copy + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::ProblemKind) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::controller::ResourceStatus) { match value {
+    pengine::controller::ResourceStatus { name, instances, fail_counts, needs, .. } => { let _: Is<String> = type_of(name); let _: Is<Vec<pengine::controller::Instance>> = type_of(instances); let _: Is<std::collections::BTreeMap<String, u32>> = type_of(fail_counts); let _: Is<std::collections::BTreeMap<String, u64>> = type_of(needs); }
+} } };
+const _: () = { fn pin(value: pengine::controller::ResourceStatus) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::ResourceStatus) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: pengine::controller::Status) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Status) -> impl serde::Deserialize<'de> { value } };
+
+const _: fn(pengine::controller::Time) -> std::time::Duration = <pengine::controller::Time>::steady;
+const _: fn(pengine::controller::Time) -> std::time::SystemTime = <pengine::controller::Time>::date;
+const _: () = { fn pin(value: pengine::controller::Time) -> impl Clone + Copy + Eq + Ord + PartialEq + PartialOrd + Send + Sync + serde::Serialize + std::fmt::Debug + std::hash::Hash + std::ops::Add<std::time::Duration, Output = pengine::controller::Time> + std::ops::AddAssign<std::time::Duration> { value } };
+const _: () = { fn pin<'de>(value: pengine::controller::Time) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine::explain::Measure) { match value {
+    pengine::explain::Measure::Change { change } => { let _: Is<pengine::explain::Change> = type_of(change); }
+    pengine::explain::Measure::SetOption { name, value } => { let _: Is<String> = type_of(name); let _: Is<String> = type_of(value); }
+    pengine::explain::Measure::SetDefault { name, value } => { let _: Is<String> = type_of(name); let _: Is<String> = type_of(value); }
+    pengine::explain::Measure::SetMeta { resource, name, value } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(name); let _: Is<String> = type_of(value); }
+    pengine::explain::Measure::ActivateTicket { ticket } => { let _: Is<String> = type_of(ticket); }
+    pengine::explain::Measure::SetPriorities { priorities } => { let _: Is<Vec<(String, i32)>> = type_of(priorities); }
+    pengine::explain::Measure::StopChecks { constraint, cleanup } => { let _: Is<String> = type_of(constraint); let _: Is<pengine::explain::Change> = type_of(cleanup); }
+    pengine::explain::Measure::SetPromotionScore { resource, node, score } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<pengine::cib::Score> = type_of(score); }
+    pengine::explain::Measure::SetValue { owner, list, name, value, .. } => { let _: Is<String> = type_of(owner); let _: Is<pengine::explain::ValueList> = type_of(list); let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(value); }
+    pengine::explain::Measure::SetTransient { node, name, value, .. } => { let _: Is<String> = type_of(node); let _: Is<String> = type_of(name); let _: Is<Option<String>> = type_of(value); }
+    pengine::explain::Measure::Add { id, constraint, .. } => { let _: Is<String> = type_of(id); let _: Is<pengine::explain::NewConstraint> = type_of(constraint); }
+    pengine::explain::Measure::CleanupEverywhere { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Measure::ClearMoves { resource } => { let _: Is<String> = type_of(resource); }
+    pengine::explain::Measure::ConfirmOff { node } => { let _: Is<String> = type_of(node); }
+    pengine::explain::Measure::Several { measures } => { let _: Is<Vec<pengine::explain::Measure>> = type_of(measures); }
+    _ => {}
+} } };
+
+const _: () = { fn pin<'de>(value: pengine::explain::ValueList) -> impl serde::Deserialize<'de> { value } };
+use pengine::guide as _;
+use pengine::guide::embedding as _;
+use pengine::guide::planning as _;
+
+const _: () = { fn pin(value: &pengine::why_not::WhyNot) { match value {
+    pengine::why_not::WhyNot { format, holds, expectations, obstacles, nodes, waits, assumes_fenced, lacks_quorum, hints, solutions, dangerous, effort, .. } => { let _: Is<u32> = type_of(format); let _: Is<bool> = type_of(holds); let _: Is<Vec<pengine::why_not::Judged>> = type_of(expectations); let _: Is<Vec<pengine::explain::Chain>> = type_of(obstacles); let _: Is<Vec<pengine::explain::NodeVerdict>> = type_of(nodes); let _: Is<Vec<pengine::explain::Wait>> = type_of(waits); let _: Is<Vec<String>> = type_of(assumes_fenced); let _: Is<bool> = type_of(lacks_quorum); let _: Is<Vec<pengine::explain::Hint>> = type_of(hints); let _: Is<Vec<pengine::why_not::Solution>> = type_of(solutions); let _: Is<Vec<pengine::why_not::Solution>> = type_of(dangerous); let _: Is<pengine::why_not::Effort> = type_of(effort); }
+} } };

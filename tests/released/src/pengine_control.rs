@@ -436,3 +436,56 @@ const _: () = { fn pin(value: &pengine_control::RequestOptions) { match value {
 } } };
 
 const _: () = { fn pin() { let _: Is<&str> = type_of(&<pengine_control::ResourceStatus>::PROBING); } };
+
+const _: () = { fn pin(value: &pengine_control::Clue) { match value {
+    pengine_control::Clue { source, text, .. } => { let _: Is<pengine_control::ClueSource> = type_of(source); let _: Is<String> = type_of(text); }
+} } };
+const _: fn(pengine_control::ClueSource, String) -> pengine_control::Clue = <pengine_control::Clue>::new;
+const _: () = { fn pin(value: pengine_control::Clue) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::Clue) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine_control::ClueSource) { match value {
+    pengine_control::ClueSource::Agent => { }
+    pengine_control::ClueSource::Journal { writer } => { let _: Is<String> = type_of(writer); }
+    pengine_control::ClueSource::File { path } => { let _: Is<String> = type_of(path); }
+    pengine_control::ClueSource::Kernel => { }
+    pengine_control::ClueSource::Processes => { }
+    pengine_control::ClueSource::Absence => { }
+    pengine_control::ClueSource::Parameters => { }
+    pengine_control::ClueSource::Other => { }
+    _ => {}
+} } };
+const _: () = { fn pin(value: pengine_control::ClueSource) -> impl Clone + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug + std::fmt::Display { value } };
+const _: () = { fn pin<'de>(value: pengine_control::ClueSource) -> impl serde::Deserialize<'de> { value } };
+
+const _: () = { fn pin(value: &pengine_control::Evidence) { match value {
+    pengine_control::Evidence { node, resource, operation, began, ended, clues, from_logs, .. } => { let _: Is<String> = type_of(node); let _: Is<String> = type_of(resource); let _: Is<String> = type_of(operation); let _: Is<i64> = type_of(began); let _: Is<i64> = type_of(ended); let _: Is<Vec<pengine_control::Clue>> = type_of(clues); let _: Is<bool> = type_of(from_logs); }
+} } };
+const _: fn(&pengine_control::Evidence, &str, &str, i64) -> bool = <pengine_control::Evidence>::is_about;
+const _: fn(&pengine_control::Evidence) -> String = <pengine_control::Evidence>::heading;
+const _: () = { fn pin(value: pengine_control::Evidence) -> impl Clone + Default + Eq + PartialEq + Send + Sync + serde::Serialize + std::fmt::Debug { value } };
+const _: () = { fn pin<'de>(value: pengine_control::Evidence) -> impl serde::Deserialize<'de> where pengine_control::Evidence: Default { value } };
+
+const _: () = { fn pin(value: &pengine_control::ExtendedRequest) { match value {
+    pengine_control::ExtendedRequest::Refresh { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine_control::ExtendedRequest::TryRefresh { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine_control::ExtendedRequest::RestartOn { resource, node, dry_run } => { let _: Is<String> = type_of(resource); let _: Is<String> = type_of(node); let _: Is<bool> = type_of(dry_run); }
+    pengine_control::ExtendedRequest::Configurations => { }
+    pengine_control::ExtendedRequest::InputsOfOthers { since, until } => { let _: Is<Option<i64>> = type_of(since); let _: Is<Option<i64>> = type_of(until); }
+    pengine_control::ExtendedRequest::Evidence => { }
+    pengine_control::ExtendedRequest::FailResource { resource, node } => { let _: Is<String> = type_of(resource); let _: Is<Option<String>> = type_of(node); }
+    pengine_control::ExtendedRequest::SetMatchingAttributes { pattern, value, node, lifetime } => { let _: Is<String> = type_of(pattern); let _: Is<Option<String>> = type_of(value); let _: Is<Option<String>> = type_of(node); let _: Is<pengine_control::Lifetime> = type_of(lifetime); }
+    pengine_control::ExtendedRequest::ReleaseAttributes => { }
+    pengine_control::ExtendedRequest::AwaitCluster => { }
+    pengine_control::ExtendedRequest::Fence { node, action, enough_since, timeout_s, delay_s, client } => { let _: Is<String> = type_of(node); let _: Is<pengine_control::FenceAction> = type_of(action); let _: Is<Option<i64>> = type_of(enough_since); let _: Is<Option<u32>> = type_of(timeout_s); let _: Is<i32> = type_of(delay_s); let _: Is<String> = type_of(client); }
+    pengine_control::ExtendedRequest::ClearFencingHistory { node } => { let _: Is<Option<String>> = type_of(node); }
+    _ => {}
+} } };
+
+const _: () = { fn pin(value: &pengine_control::Forecast) { match value {
+    pengine_control::Forecast { actions, summary, problems, assumptions, repairs, killed, changes_node_mode, held_back, awaited_remotes, unrelated, under_way, stopped_first, same_configuration, miss, refusal, .. } => { let _: Is<Vec<pengine_control::Step>> = type_of(actions); let _: Is<Vec<pengine_control::Step>> = type_of(summary); let _: Is<Vec<pengine_control::Problem>> = type_of(problems); let _: Is<Vec<String>> = type_of(assumptions); let _: Is<Vec<pengine_control::Step>> = type_of(repairs); let _: Is<Vec<pengine_control::Step>> = type_of(killed); let _: Is<bool> = type_of(changes_node_mode); let _: Is<Vec<String>> = type_of(held_back); let _: Is<Vec<String>> = type_of(awaited_remotes); let _: Is<Vec<String>> = type_of(unrelated); let _: Is<Vec<String>> = type_of(under_way); let _: Is<Option<Vec<String>>> = type_of(stopped_first); let _: Is<bool> = type_of(same_configuration); let _: Is<Option<String>> = type_of(miss); let _: Is<Option<String>> = type_of(refusal); }
+} } };
+
+const _: () = { fn pin(value: &pengine_control::ReplyDetails) { match value {
+    pengine_control::ReplyDetails { forecast, notes, configurations, inputs, evidence, .. } => { let _: Is<Option<pengine_control::Forecast>> = type_of(forecast); let _: Is<Vec<pengine_control::Problem>> = type_of(notes); let _: Is<Vec<pengine_control::SavedConfiguration>> = type_of(configurations); let _: Is<Vec<pengine_control::NodeInputs>> = type_of(inputs); let _: Is<Vec<pengine_control::Evidence>> = type_of(evidence); }
+} } };

@@ -16,3 +16,7 @@ use pengine_controller::Problem as _;
 use pengine_controller::ResourceStatus as _;
 use pengine_controller::Status as _;
 use pengine_controller::Time as _;
+use pengine_controller::Capacity as _;
+use pengine_controller::ErrorKind as _;
+use pengine_controller::Overcommitment as _;
+use pengine_controller::ProblemKind as _;

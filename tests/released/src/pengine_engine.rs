@@ -356,3 +356,8 @@ use pengine_engine::cib::TimeZone as _;
 use pengine_engine::cib::TimeZoneError as _;
 use pengine_engine::explain::NewConstraint as _;
 use pengine_engine::explain::ValueList as _;
+use pengine_engine::audit::audit as _;
+use pengine_engine::config::Mistake as _;
+use pengine_engine::config::MistakeKind as _;
+use pengine_engine::config::NodeView as _;
+use pengine_engine::config::ResourceView as _;
