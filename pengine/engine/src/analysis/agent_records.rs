@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::agent::{is_kept_by_agent, is_setting_of_agent};
 use crate::analysis::check::is_option;
-use crate::cib::edit::{OPTIONS_SET, Sets};
+use crate::cib::edit::{OPTIONS_SET, Sets, pairs_named};
 use crate::cib::{EditableCib, ElementId, ElementRef};
 use crate::read::history::matching::base_name;
 
@@ -176,13 +176,12 @@ fn restore(new: &mut EditableCib, record: &Record, live: Option<ElementRef<'_>>)
         None => Some(new.section_mut("crm_config")),
     };
     let Some(owner) = owner else { return };
-    let mut sets = Sets::of(new.tree_mut(), owner, kind_of_sets(record.node.as_deref()));
+    let kind = kind_of_sets(record.node.as_deref());
+    let is_missing = pairs_named(new.element(owner), kind, &record.name).next().is_none();
+    let mut sets = Sets::of(new.tree_mut(), owner, kind);
     match set {
         // Agents look for their properties in sets of their own, such as `mysql_replication`.
-        Some(set) if record.node.is_none() => {
-            sets.set(&record.name, None);
-            sets.set_in(set.id().unwrap_or(OPTIONS_SET), &record.name, value);
-        }
+        Some(set) if is_missing && record.node.is_none() => sets.set_in(set.id().unwrap_or(OPTIONS_SET), &record.name, value),
         _ => sets.set(&record.name, value),
     }
 }
