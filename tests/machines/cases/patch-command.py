@@ -27,7 +27,8 @@ def steps(site):
     command = guide_blocks("patching", "Patch all nodes")[0].splitlines()[1]
     site.expect(command in (CHECKOUT / "README.md").read_text(), "the README has another command")
     site.boot(*BOTH)
-    site.expect(command in site.run("alice", "pengine cluster roll --help"), "the help has another command")
+    help_words = site.run("alice", "pengine cluster roll --help").split()
+    site.expect(command in " ".join(help_words), "the help has another command")
     site.follow_guide("Make a cluster", "alice")
     site.follow_guide("Start it", *BOTH)
     site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")

@@ -39,7 +39,8 @@ Examples:
   Show the order of the nodes, and what each resource would lose:
     pengine cluster roll --dry-run --reboot
   Upgrade and reboot all nodes:
-    pengine cluster roll --reboot -- sh -c 'apt-get update --error-on=any && apt-get upgrade --yes --with-new-pkgs -o Dpkg::Options::=--force-confold'
+    pengine cluster roll --reboot -- sh -c 'apt-get update --error-on=any &&
+      apt-get upgrade --yes --with-new-pkgs -o Dpkg::Options::=--force-confold'
   Run a shell command on two nodes:
     pengine cluster roll --node alice --node bob -- sh -c 'dnf --assumeyes upgrade && sync'
   Continue after a problem, or show the result of the last roll:
