@@ -7,7 +7,7 @@ use std::process::Command;
 use pengine_testing::namespace::Namespace;
 use pengine_testing::{needs, wait_for};
 
-use crate::support::{Home, PROGRAM, cib_of, wait_for};
+use crate::support::{Home, PROGRAM, cib_of};
 
 /// An agent that writes down its surroundings when it starts.
 const AGENT: &str = r#"#!/bin/sh
