@@ -657,11 +657,13 @@ impl Daemon {
         }
         machine.executor.close().await;
         machine.alerts.close().await;
-        machine.runtime.close().await;
-        machine.disk.close().await;
-        if let Some(log) = machine.action_log {
-            log.close().await;
-        }
+        let close_log = async {
+            if let Some(log) = machine.action_log {
+                log.close().await;
+            }
+        };
+        // They wait for the same disk, and only once if it hangs.
+        tokio::join!(machine.runtime.close(), machine.disk.close(), close_log);
         info!("ended");
         // This writes the last entries of the log.
         drop(reloader);
