@@ -92,7 +92,7 @@ fn only_one_of_two_former_hosts_connects_again() {
     assert!(world.moments("remote has to be fenced").is_empty() && world.calls("web", "stop").is_empty());
 }
 
-/// A bundle with one replica on a node. `n1` has all connections.
+/// A bundle with one replica on a node. `n1` has all connections, and stays off when it is fenced.
 fn with_replica_on(node: &str) -> World {
     let lines = format!(
         "primitive remote ocf:pacemaker:remote op monitor interval=30s
@@ -101,7 +101,7 @@ bundle box podman image=app replicas=1 network control-port=3121 primitive app
 location host remote 100: n1
 location only box rule -inf: #uname ne {node}"
     );
-    Site { has_remotes: true, ..Site::of(3) }.running(&format!("{POWER}{lines}"))
+    Site { has_remotes: true, boot_ms: None, ..Site::of(3) }.running(&format!("{POWER}{lines}"))
 }
 
 /// REMOTE-59.

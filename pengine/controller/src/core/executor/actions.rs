@@ -6,7 +6,6 @@ use pengine::careful::{AgentInput, Plan, PlanStep, StepWork, Verb};
 use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
-use super::failure_counts::clear_failures_of_action;
 use super::migrations::note_departure;
 use super::notifications::{note_end, note_success};
 use super::runner::TransitionRunner;
@@ -63,7 +62,7 @@ impl Executor {
             StepWork::Milestone => {}
             StepWork::Maintenance(nodes) => record_maintenance(context, nodes),
             StepWork::Shutdown => allow_shutdowns_among(context, &self.transitions, [node].into()),
-            StepWork::ClearFailures => clear_failures_of_action(context, resource, &node),
+            StepWork::ClearFailures => self.clear_failures_of_action(context, resource, &node),
             StepWork::DropHistory { alias, may_end_lock } => {
                 if *may_end_lock {
                     context.decide_after(0, &format!("a resource's operation history on {node} was cleared"));

@@ -9,7 +9,7 @@ use pengine::{Cib, Schedule, Severity, base_name};
 use pengine_control::Happening;
 
 use super::actions::cancel_unwanted_delayed;
-use super::failure_counts::{clears_that_hide_failures, expires_failed_stop};
+use super::failure_counts::clears_that_hide_failures;
 use super::independence::{BusyResource, independent_part};
 use super::migrations::{give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
 use super::notifications::note_owed_notifications;
@@ -109,15 +109,15 @@ impl Executor {
         } else {
             (plan, Vec::new())
         };
-        if has_only_probes {
-            self.timer.request(context.now, 0, "the probes that had to run first have finished");
-        }
         self.transitions.replace_current();
         if plan.steps.is_empty() || self.postpone_repeated(context, fencer, &plan) {
             if context.journal.is_waiting() {
                 keep_input(context, NO_TRANSITION, changed.as_ref(), &probing);
             }
             return;
+        }
+        if has_only_probes {
+            self.timer.request(context.now, 0, "the probes that had to run first have finished");
         }
         let number = self.transitions.count() + 1;
         keep_input(context, number, changed.as_ref(), &probing);
@@ -147,10 +147,6 @@ impl Executor {
 
     /// Postpones a plan that only repeats actions without lasting effect. Returns whether it did.
     fn postpone_repeated(&mut self, context: &mut Context, fencer: &Fencer, plan: &Plan) -> bool {
-        // The failure timeout was its pause, and a longer one would put off the fencing, too.
-        if expires_failed_stop(context, plan) {
-            return false;
-        }
         let (now, longest_s) = (context.now, recheck_interval_s(context).unwrap_or(RECHECK_S));
         let can_begin = |step: &PlanStep| step.fencing().is_none() || !fencer.is_delayed(step.node().unwrap_or_default(), now);
         let longest_ms = u64::try_from(longest_s).unwrap_or(0) * 1000;

@@ -23,6 +23,25 @@ impl Executor {
         Ok(())
     }
 
+    /// Forgets failures because a transition requests it. If there were any, it requests a new decision, because the resource
+    /// may be allowed to run again.
+    pub(super) fn clear_failures_of_action(&mut self, context: &mut Context, resource: &str, node: &str) {
+        let had_failures = fail_count(context, resource, node) > 0;
+        let lasting = lasting_failure(context.document.cib(), &context.engine_settings(), resource, node);
+        clear_fail_counts(context, resource, Some(node));
+        if let Some((name, time)) = lasting {
+            context.change_state(StateChange::Attribute { node: node.to_owned(), name, value: Some(time) });
+        }
+        if !had_failures {
+            return;
+        }
+        // A failed stop is repeated now (NODE-62). The failure timeout was its pause, and a longer one would put off the fencing, too.
+        if has_failed_stop_on(context, resource, node) {
+            self.backoff.reset();
+        }
+        context.request_decision(&format!("the failures of {resource} on {node} were cleared"));
+    }
+
     /// Records a failure of a primitive if it runs on a node. Returns whether it does.
     pub(super) fn fail_active_instance(&mut self, context: &mut Context, resource: &str, node: &str, reason: String) -> bool {
         let active = context.active_resources().active;
@@ -56,13 +75,10 @@ pub(super) fn clears_that_hide_failures(context: &Context, plan: &Plan) -> BTree
     clears().filter(|clear| place_of(clear).is_some_and(|place| stuck.contains(&place))).map(|clear| clear.id).collect()
 }
 
-/// Whether a plan clears the fail count of a failed stop, which it then repeats (NODE-62).
-pub(super) fn expires_failed_stop(context: &Context, plan: &Plan) -> bool {
-    let mut clears = plan.steps.iter().filter(|step| matches!(step.work, StepWork::ClearFailures)).filter_map(place_of);
-    clears.any(|place| {
-        let mut failed = context.document.histories().filter(|&(_, history)| has_failed_stop(history));
-        failed.any(|(node, history)| history.id().is_some_and(|name| (base_name(name), node) == place))
-    })
+/// Whether the last result of an instance of a resource on a node is a failed stop.
+fn has_failed_stop_on(context: &Context, resource: &str, node: &str) -> bool {
+    let mut failed = context.document.histories().filter(|&(on, history)| on == node && has_failed_stop(history));
+    failed.any(|(_, history)| history.id().map(base_name) == Some(base_name(resource)))
 }
 
 /// How often operations of a resource failed on a node.
@@ -75,20 +91,6 @@ pub(in crate::core) fn fail_count(context: &Context, resource: &str, node: &str)
 /// Forgets the failures of a resource, on one node or on all.
 pub(in crate::core) fn clear_fail_counts(context: &mut Context, resource: &str, node: Option<&str>) {
     context.change_state(StateChange::FailuresForgotten { resource: resource.to_owned(), node: node.map(str::to_owned) });
-}
-
-/// Forgets failures because a transition requests it. If there were any, it requests a new decision, because the resource
-/// may be allowed to run again.
-pub(super) fn clear_failures_of_action(context: &mut Context, resource: &str, node: &str) {
-    let had_failures = fail_count(context, resource, node) > 0;
-    let lasting = lasting_failure(context.document.cib(), &context.engine_settings(), resource, node);
-    clear_fail_counts(context, resource, Some(node));
-    if let Some((name, time)) = lasting {
-        context.change_state(StateChange::Attribute { node: node.to_owned(), name, value: Some(time) });
-    }
-    if had_failures {
-        context.request_decision(&format!("the failures of {resource} on {node} were cleared"));
-    }
 }
 
 /// The primitive and the node of a step.
