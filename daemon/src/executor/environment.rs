@@ -20,7 +20,7 @@ pub(super) const TIMEOUT: &str = "OCF_RESKEY_CRM_meta_timeout";
 pub(super) const INSTANCE: &str = "OCF_RESOURCE_INSTANCE";
 
 /// The daemon's variables that agents don't get. A name that ends with `_` stands for all that begin with it.
-const NOT_INHERITED: [&str; 19] = [
+const NOT_INHERITED: [&str; 20] = [
     // What systemd tells the daemon. A service would take it for its own.
     "NOTIFY_SOCKET",
     "WATCHDOG_PID",
@@ -44,6 +44,7 @@ const NOT_INHERITED: [&str; 19] = [
     // The tools of agents must work on the cluster.
     "CIB_file",
     "CIB_shadow",
+    "CIB_user",
 ];
 
 /// The variables that name the trusted authorities, which a proxy that inspects TLS needs.

@@ -15,6 +15,7 @@ use super::message::Element;
 use super::protocol::{self, OWN_SERVICE, ipc, name, with_payload};
 use crate::core::{Ask, Author, Checks, RequestSource};
 use crate::inbox::Inbox;
+use crate::server::named_user;
 
 /// How many requests of one remote node are answered at once.
 const MAX_AT_ONCE: usize = 8;
@@ -125,8 +126,16 @@ impl Caller {
         warn!(node = self.remote, "a tool on {} has failed: {}", self.remote, reason.escape_debug());
     }
 
-    /// Makes a request in the name of the remote node. Of the details it may choose only what is asked.
+    /// Makes a request in the name of the remote node. Of the details it may choose only what is asked, and a user whose
+    /// access control lists limit it further.
     async fn request(&self, request: Request, given: RequestDetails) -> Reply {
+        let limited = match given.for_user {
+            Some(user) => match named_user(user).await {
+                Ok(requester) => Some(requester),
+                Err(refusal) => return Reply::Refused(refusal),
+            },
+            None => None,
+        };
         let details = RequestDetails {
             remote: Some(self.remote.clone()),
             needs_no_quorum: true,
@@ -135,9 +144,10 @@ impl Caller {
             takes_details: given.takes_details,
             extended: given.extended,
             ask: given.ask,
+            original: given.original,
             ..RequestDetails::default()
         };
-        let source = RequestSource::new(None, Author::new(&self.remote, "a tool on a remote node")).with_details(details);
+        let source = RequestSource::new(limited, Author::new(&self.remote, "a tool on a remote node")).with_details(details);
         let request = match request {
             Request::Agent(what) => Request::Agent(what.on(&self.remote)),
             request => request,

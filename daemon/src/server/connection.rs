@@ -78,9 +78,7 @@ impl Connection {
             };
             let Some(line) = line else { return Ok(()) };
             let judged = match request(&line, longest) {
-                Ok((request, details, program)) => {
-                    sender.judge_from(program, request).await.map(|(source, request)| (source.with_details(details), request))
-                }
+                Ok((request, details, program)) => sender.judge_from(program, request, details).await,
                 Err(refusal) => Err(refusal),
             };
             let reply = match judged {

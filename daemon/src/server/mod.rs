@@ -28,6 +28,8 @@ use socket::Socket;
 
 pub use access::NoSuchGroup;
 pub(crate) use pacemaker::{Ending, FAREWELL_ARGUMENT, OWN_MARK, PacemakerSockets, SbdLink};
+#[cfg(feature = "remote")]
+pub(crate) use sender::named_user;
 pub use socket::BindError;
 
 /// How many connections root and the daemon's own user may have at once. Further ones wait, because they may be those of agents.

@@ -4,6 +4,7 @@ use std::io;
 
 use pengine::cib::storable::is_unprintable;
 use pengine_control::{Refusal, Request};
+use pengine_controller::compat::RequestDetails;
 
 use super::access::{Access, look_up_user};
 use crate::core::{Author, RequestSource, Requester};
@@ -24,23 +25,32 @@ pub(super) struct Sender {
 }
 
 impl Sender {
-    /// Like [`Self::judge`], for a program that may have given its name.
+    /// Like [`Self::judge`], for a program that may have given its name, and may have named a user in the details.
     pub(super) async fn judge_from(
         &self,
         program: Option<String>,
         request: Request,
+        mut details: RequestDetails,
     ) -> Result<(RequestSource, Request), Refusal> {
-        let (mut source, request) = self.judge(request).await?;
+        // The peer's own name needs no look-up, which could hang.
+        let sender = match details.for_user.take().filter(|user| *user != self.user) {
+            Some(user) => {
+                let requester = self.acting_for(user).await?;
+                Self { access: self.access, user: requester.user.clone(), limited: Some(requester) }
+            }
+            None => self.clone(),
+        };
+        let (mut source, request) = sender.judge(request).await?;
         if let Some((author, program)) = source.author.as_mut().zip(program) {
             check_name("program", &program)?;
             author.client = program;
         }
-        Ok((source, request))
+        Ok((source.with_details(details), request))
     }
 
     /// Judges a request by what its sender may do. Returns for whom it is made, and what is requested. A request on behalf of
     /// somebody becomes the one that it contains.
-    pub(super) async fn judge(&self, request: Request) -> Result<(RequestSource, Request), Refusal> {
+    async fn judge(&self, request: Request) -> Result<(RequestSource, Request), Refusal> {
         if request.needs_write() && self.access < Access::Write {
             return Err(Refusal::NotAllowed);
         }
@@ -50,19 +60,26 @@ impl Sender {
         if request.needs_write() && !may_change {
             return Err(Refusal::NotAllowed);
         }
-        check_name("user", &user)?;
         check_name("client", &client)?;
-        let requester = match &self.limited {
-            // Only peers without limits can name somebody else.
-            Some(own) => own.clone(),
-            None => {
-                let user = tokio::task::spawn_blocking(move || look_up_user(&user)).await;
-                user.map_err(io::Error::from).and_then(|user| user).map_err(|error| unknown_user(&error))?
-            }
-        };
+        let requester = self.acting_for(user).await?;
         let author = Author::new(&requester.user, &client);
         Ok((RequestSource::new(Some(requester), author), *request))
     }
+
+    /// Whose access control lists apply if this peer names a user. Only peers without limits can name somebody else (IPC-6).
+    async fn acting_for(&self, user: String) -> Result<Requester, Refusal> {
+        match &self.limited {
+            Some(own) if !own.is_unlimited() => check_name("user", &user).map(|()| own.clone()),
+            _ => named_user(user).await,
+        }
+    }
+}
+
+/// The user with this name, and the groups that they have on this machine.
+pub(crate) async fn named_user(user: String) -> Result<Requester, Refusal> {
+    check_name("user", &user)?;
+    let user = tokio::task::spawn_blocking(move || look_up_user(&user)).await;
+    user.map_err(io::Error::from).and_then(|user| user).map_err(|error| unknown_user(&error))
 }
 
 /// The refusal for a user whose look-up has failed.
@@ -127,6 +144,26 @@ mod tests {
             assert_eq!(reader.judge(nested).await, Err(Refusal::NotAllowed));
             assert!(reader.judge(for_user(user, false, Request::Follow)).await.is_ok());
         }
+    }
+
+    /// IPC-6
+    #[tokio::test]
+    async fn a_named_user_never_adds_rights() {
+        let judged = async |sender: &Sender, user: &str, request| {
+            let details = RequestDetails { for_user: Some(user.to_owned()), ..RequestDetails::default() };
+            let (source, _) = sender.judge_from(None, request, details).await?;
+            assert_eq!(source.details.for_user, None);
+            Ok::<_, Refusal>(source.limited.map(|requester| requester.user))
+        };
+        let hacluster = Requester { user: "hacluster".to_owned(), groups: Vec::new() };
+        let hacluster = Sender { access: Access::Write, user: hacluster.user.clone(), limited: Some(hacluster) };
+        for privileged in [sender(Access::Write, false), hacluster] {
+            for request in [standby(), for_user("root", true, standby())] {
+                assert_eq!(judged(&privileged, "no-such-user", request).await, Ok(Some("no-such-user".to_owned())));
+            }
+        }
+        assert_eq!(judged(&sender(Access::Write, true), "root", standby()).await, Ok(Some("eve".to_owned())));
+        assert_eq!(judged(&sender(Access::Read, true), "root", standby()).await, Err(Refusal::NotAllowed));
     }
 
     #[tokio::test]

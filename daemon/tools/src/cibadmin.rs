@@ -8,8 +8,8 @@ use pengine_controller::core::change::SECTIONS;
 use pengine_controller::core::{own_schema, section, set_own_schema, version_of};
 
 use super::document::{
-    InputArgs, apply, create, delete, elements_of, fragment, modify, modify_element, parse, path_of, replace, replace_element,
-    select,
+    InputArgs, Reliance, apply, create, delete, elements_of, fragment, modify, modify_element, parse, path_of, replace,
+    replace_element, select,
 };
 use super::session::{Session, ToolError};
 use super::{CommonArgs, Tool, installed, xml};
@@ -78,6 +78,10 @@ pub(super) struct Cibadmin {
     #[arg(short = 'c', long)]
     allow_create: bool,
 
+    /// Apply the access control lists of this user, as the variable `CIB_user` does; only for root and hacluster
+    #[arg(short = 'U', long, value_name = "USER")]
+    user: Option<String>,
+
     /// Without effect: the answer always holds for the whole cluster
     #[arg(short = 'l', long, hide = true)]
     local: bool,
@@ -102,6 +106,7 @@ pub(super) struct Cibadmin {
 
 impl Tool for Cibadmin {
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
+        session.act_for(self.user.as_deref());
         if self.force {
             session.force();
         }
@@ -121,7 +126,7 @@ impl Tool for Cibadmin {
                 edit(cib);
                 Ok(())
             };
-            return session.change_cib(&edit).map(|()| String::new());
+            return session.change_cib_relying_on(&Reliance::Everything, &edit).map(|()| String::new());
         }
         if let Some(xpath) = self.xpath.as_ref().filter(|_| self.delete || self.delete_all) {
             return self.delete_selected(session, xpath);
@@ -136,7 +141,7 @@ impl Tool for Cibadmin {
             return session.replace_cib(text).map(|()| String::new());
         }
         let scope = self.scope.as_deref();
-        session.change_cib(&|cib| {
+        session.change_cib_relying_on(&self.reliance(&fragment), &|cib| {
             elements_of(&fragment).try_for_each(|element| match () {
                 () if self.create => create(cib, scope, element),
                 () if self.modify => modify(cib, scope, element, self.allow_create),
@@ -150,6 +155,14 @@ impl Tool for Cibadmin {
 }
 
 impl Cibadmin {
+    fn reliance(&self, fragment: &Cib) -> Reliance {
+        Reliance::of_all(elements_of(fragment).map(|element| match () {
+            () if self.replace => Reliance::of_replacement(element),
+            () if self.patch => Reliance::of_patch(element),
+            () => Reliance::NOTHING,
+        }))
+    }
+
     fn query(&self, session: &mut Session<'_>) -> Result<String, ToolError> {
         let text = session.cib_text()?;
         if self.xpath.is_none() && self.scope.is_none() && !self.no_children {
@@ -190,7 +203,7 @@ impl Cibadmin {
     /// Adds to, changes or replaces each element that an expression selects.
     fn change_selected(&self, session: &mut Session<'_>, xpath: &str, fragment: &Cib) -> Result<String, ToolError> {
         let element = super::document::top_of(fragment);
-        session.change_cib(&|cib| {
+        session.change_cib_relying_on(&self.reliance(fragment), &|cib| {
             let selected = select(cib, xpath)?;
             if selected.is_empty() {
                 return Err(ToolError::no_such("nothing of the CIB is selected"));

@@ -11,7 +11,7 @@ use pengine_controller::core::section;
 use pengine_host::pacemaker::{shadow_file, write_shadow};
 
 use super::cibadmin::{UNSAFE, empty_cib};
-use super::document::{difference, fragment, parse, read, replace, top_of};
+use super::document::{Reliance, difference, fragment, parse, read, replace, top_of};
 use super::session::{Session, ToolError};
 use super::{CommonArgs, Environment, Tool};
 
@@ -128,7 +128,9 @@ impl CrmShadow {
                 let copy = parse(text)?;
                 let configuration =
                     section(&copy, "configuration").ok_or_else(|| ToolError::unusable("the copy has no configuration"))?;
-                cluster.change_cib(&|cib| replace(cib, None, configuration)).map(|()| String::new())
+                cluster
+                    .change_cib_relying_on(&Reliance::Everything, &|cib| replace(cib, None, configuration))
+                    .map(|()| String::new())
             }
         }
     }

@@ -1,10 +1,17 @@
 //! `crmadmin`: the state of a node, and the coordinator.
 
-use clap::{ArgGroup, Parser};
-use pengine_control::{NodeName, NodeStatus, Reply, Request, TransitionState};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
 
-use super::session::{Session, ToolError, unexpected_reply};
+use clap::{ArgGroup, Parser};
+use pengine::cib::parse_interval_ms;
+use pengine_control::{ClusterStatus, NodeName, NodeStatus, Reply, Request, TransitionState};
+
+use super::session::{PAUSE, Session, ToolError, unexpected_reply};
 use super::{CommonArgs, OutputArgs, Tool, xml};
+
+/// How long Pacemaker's `crmadmin` waits for an answer by default.
+pub(super) const COORDINATOR_PATIENCE: Duration = Duration::from_secs(30);
 
 /// Prints the state of a node, or the coordinator
 #[derive(Debug, Parser)]
@@ -24,8 +31,8 @@ pub(super) struct Crmadmin {
     /// Print whether the daemon of this node answers
     #[arg(short = 'P', long, group = "task")]
     pacemakerd: bool,
-    /// Without effect: an answer comes or the connection breaks
-    #[arg(short, long, value_name = "TIME", hide = true)]
+    /// How long `--dc_lookup` waits for a coordinator [default: 30s]
+    #[arg(short, long, value_name = "TIME")]
     timeout: Option<String>,
     /// Print only names and states
     #[arg(short, long)]
@@ -47,22 +54,21 @@ impl Tool for Crmadmin {
                 .ask(&Request::Status)
                 .map(|_| if self.quiet { "running\n" } else { "Status of pengined: 'running'\n" }.to_owned());
         }
-        let (nodes, transition) = match session.ask(&Request::Status)? {
-            Reply::Status(status) => (status.nodes, status.transition.state),
-            other => return Err(unexpected_reply(other)),
-        };
         let Some(name) = self.status else {
-            let dc = nodes.into_iter().find(|node| node.dc).map(|node| node.name);
-            let dc = dc.ok_or_else(|| ToolError::failed("no node decides at the moment"))?;
+            let patience = self.timeout.as_deref().and_then(parse_interval_ms).filter(|&ms| ms > 0);
+            let status =
+                await_coordinator(session, patience.map_or(COORDINATOR_PATIENCE, |ms| Duration::from_millis(ms.into())))?;
+            let dc = coordinator(&status).unwrap_or_default();
             return Ok(if session.is_xml {
-                xml::element("dc", &[("node_name", &dc)], "")
+                xml::element("dc", &[("node_name", dc)], "")
             } else if self.quiet {
                 format!("{dc}\n")
             } else {
                 format!("Designated Controller is: {dc}\n")
             });
         };
-        let (name, state) = controller_state(&nodes, transition, &name)?;
+        let status = status(session)?;
+        let (name, state) = controller_state(&status.nodes, status.transition.state, &name)?;
         if session.is_xml {
             return Ok(xml::element("crmd", &[("node_name", name), ("state", state), ("result", "ok")], ""));
         }
@@ -86,6 +92,32 @@ impl Crmadmin {
         };
         let lines: String = nodes.iter().map(line).collect();
         Ok(if session.is_xml { xml::element("nodes", &[], &lines) } else { lines })
+    }
+}
+
+pub(super) fn status(session: &mut Session<'_>) -> Result<ClusterStatus, ToolError> {
+    match session.ask(&Request::Status)? {
+        Reply::Status(status) => Ok(*status),
+        other => Err(unexpected_reply(other)),
+    }
+}
+
+pub(super) fn coordinator(status: &ClusterStatus) -> Option<&str> {
+    status.nodes.iter().find(|node| node.dc).map(|node| node.name.as_str())
+}
+
+/// A status that names a coordinator. While corosync waits for a lost node, the daemon answers from its copy, which names none.
+pub(super) fn await_coordinator(session: &mut Session<'_>, patience: Duration) -> Result<ClusterStatus, ToolError> {
+    let begin = Instant::now();
+    loop {
+        let status = status(session)?;
+        if coordinator(&status).is_some() {
+            return Ok(status);
+        }
+        if patience <= begin.elapsed() {
+            return Err(ToolError::failed("no node decides at the moment"));
+        }
+        sleep(PAUSE);
     }
 }
 

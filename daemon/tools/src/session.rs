@@ -7,13 +7,13 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, ExtendedRequest, Lifetime, NodeName, NodeValue,
-    Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, StepKind, TransitionState, exit_status,
+    Original, Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, StepKind, TransitionState, exit_status,
 };
 use pengine_controller::compat::RequestDetails;
 use pengine_controller::rejection::Rejection;
 
 /// How long to wait before looking again.
-const PAUSE: Duration = Duration::from_millis(200);
+pub(super) const PAUSE: Duration = Duration::from_millis(200);
 
 /// What a tool knows about the agent that calls it.
 #[derive(Debug, Clone, Default)]
@@ -140,6 +140,8 @@ pub(super) struct Session<'e> {
     client: Option<Client>,
     /// What goes with each change.
     options: RequestOptions,
+    /// The user whom the command line or the request of one of Pacemaker's tools names.
+    user: Option<String>,
     /// Lines for standard error.
     pub(super) warnings: String,
     /// The tool returns XML elements instead of text.
@@ -151,12 +153,17 @@ impl<'e> Session<'e> {
     pub(super) fn new(environment: &'e Environment, tool: &str) -> Self {
         let mut options = RequestOptions::default();
         (options.without_quorum, options.lenient, options.program) = (true, true, Some(tool.to_owned()));
-        Self { environment, relay: None, client: None, options, warnings: String::new(), is_xml: false }
+        Self { environment, relay: None, client: None, options, user: None, warnings: String::new(), is_xml: false }
     }
 
     /// A session inside the daemon.
     pub(super) fn relayed(environment: &'e Environment, relay: Relay<'e>) -> Self {
         Self { relay: Some(relay), ..Self::new(environment, "") }
+    }
+
+    /// Makes all requests for this user, whose access control lists then apply.
+    pub(super) fn act_for(&mut self, user: Option<&str>) {
+        self.user = user.filter(|user| !user.is_empty()).map(str::to_owned);
     }
 
     /// Lets changes pass that give the configuration errors.
@@ -196,10 +203,15 @@ impl<'e> Session<'e> {
             return Ok(self.ask_file(path, request)?.map(|reply| (reply, ReplyDetails::default())).map_err(ClientError::Refused));
         }
         if let Some(relay) = self.relay {
-            return Ok(match relay(request.clone(), RequestDetails::of(request, &self.options)) {
-                Reply::Refused(refusal) => Err(ClientError::Refused(refusal)),
-                reply => Ok((reply, ReplyDetails::default())),
-            });
+            return Ok(
+                match relay(
+                    request.clone(),
+                    RequestDetails { for_user: self.user.clone(), ..RequestDetails::of(request, &self.options) },
+                ) {
+                    Reply::Refused(refusal) => Err(ClientError::Refused(refusal)),
+                    reply => Ok((reply, ReplyDetails::default())),
+                },
+            );
         }
         let options = self.options.clone();
         Ok(self.client()?.ask_with(request, &options))
@@ -221,11 +233,15 @@ impl<'e> Session<'e> {
 
     /// Opens another connection to the daemon.
     pub(super) fn connect(&self) -> Result<Client, ToolError> {
-        match self.file() {
-            // With a file, the user doesn't want to change the cluster.
-            Some(_) => Err(needs_cluster()),
-            None => Ok(crate::restart::connect(&self.environment.socket)?),
+        // With a file, the user doesn't want to change the cluster.
+        if self.file().is_some() {
+            return Err(needs_cluster());
         }
+        let mut client = crate::restart::connect(&self.environment.socket)?;
+        if let Some(user) = &self.user {
+            client.act_for(user);
+        }
+        Ok(client)
     }
 
     fn client(&mut self) -> Result<&mut Client, ToolError> {
@@ -255,7 +271,11 @@ impl<'e> Session<'e> {
     /// Sends an extended request. Returns false if the daemon is too old to know it.
     pub(super) fn try_extended(&mut self, request: &ExtendedRequest) -> Result<bool, ToolError> {
         if let Some(relay) = self.relay {
-            let details = RequestDetails { extended: Some(Box::new(request.clone())), ..RequestDetails::default() };
+            let details = RequestDetails {
+                extended: Some(Box::new(request.clone())),
+                for_user: self.user.clone(),
+                ..RequestDetails::default()
+            };
             return match relay(request.with_same_rights(), details) {
                 Reply::Refused(refusal) => Err(refusal.into()),
                 _ => Ok(true),
@@ -277,6 +297,18 @@ impl<'e> Session<'e> {
     /// Makes a change. The caller handles a refusal.
     pub(super) fn try_change(&mut self, change: Change) -> Result<Result<(), ClientError>, ToolError> {
         Ok(self.send(&Request::Change { change, dry_run: false })?.map(|_| ()))
+    }
+
+    /// The same for a new configuration, which may be applied to a later version if it has an original.
+    pub(super) fn try_edit(
+        &mut self,
+        change: Change,
+        original: Option<Box<Original>>,
+    ) -> Result<Result<(), ClientError>, ToolError> {
+        self.options.original = original;
+        let result = self.try_change(change);
+        self.options.original = None;
+        result
     }
 
     /// Makes a change. There is nothing to print.

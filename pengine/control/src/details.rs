@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{Change, Forecast, Problem, Version};
+use crate::{Change, Forecast, Original, Problem, Version};
 
 /// Further fields of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -35,6 +35,19 @@ pub struct RequestOptions {
     #[doc(hidden)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub aim: Option<Box<Aim>>,
+    /// What a new configuration was made from.
+    #[doc(hidden)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub original: Option<Box<Original>>,
+}
+
+/// The field of any request that names the user whose access control lists apply to it.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+#[doc(hidden)]
+pub struct NamedUser {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub for_user: Option<String>,
 }
 
 /// What a user wants to achieve with a request.

@@ -14,6 +14,7 @@ mod change;
 mod client;
 mod copy;
 mod details;
+mod edit;
 mod event;
 mod evidence;
 mod extended;
@@ -25,7 +26,9 @@ pub use change::*;
 #[cfg(unix)]
 pub use client::{Client, ClientError, exit_status};
 pub use copy::copy_variable;
-pub use details::{Aim, InputFile, NodeInputs, ReplyDetails, RequestOptions, SavedConfiguration, WithFields};
+pub use details::{Aim, InputFile, NamedUser, NodeInputs, ReplyDetails, RequestOptions, SavedConfiguration, WithFields};
+#[doc(hidden)]
+pub use edit::{Original, repeat_while_stale};
 pub use event::*;
 pub use evidence::{Clue, ClueSource, Evidence};
 pub use extended::{ExtendedRequest, FenceAction, TOO_OLD};
@@ -42,3 +45,7 @@ pub const LONGEST_HOLD_UP: std::time::Duration = std::time::Duration::from_secs(
 
 /// The environment variable with the path of the daemon's socket. Agents and their tools read it.
 pub const SOCKET_VARIABLE: &str = "PENGINE_SOCKET";
+
+/// The environment variable with the user for whom a program makes its requests. Pacemaker's tools read it, too, and pcsd sets it.
+#[doc(hidden)]
+pub const USER_VARIABLE: &str = "CIB_user";

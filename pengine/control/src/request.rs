@@ -40,8 +40,8 @@ pub enum Request {
     /// A request that the client makes for another user, for example for somebody who has logged in to a web page. The answer is
     /// that to `request`. A request on behalf of somebody can't contain another one.
     ///
-    /// Only a peer that access control lists don't limit can name another user: root, and the daemon's own user. Then the lists
-    /// hold for the name in `user`, and for the groups that this user has on the node that receives the request. A user whom the
+    /// Only a peer that access control lists don't limit can name another user: root, `hacluster` and the daemon's own user. Then
+    /// the lists hold for the name in `user`, and for the groups that this user has on the node that receives the request. A user whom the
     /// system doesn't know has no groups. For any other peer, the lists hold for the peer's own user, whatever `user` says. So no
     /// peer gets more rights than it has.
     ///

@@ -1,15 +1,11 @@
 //! The size of the largest message, for controllers that compress what doesn't fit (SVC-22).
 
-use std::fs;
 use std::path::Path;
 use std::time::SystemTime;
 
 use pengine_host::pacemaker::saved_inputs;
 
 const USUAL: u64 = pengine_host::ipc::USUAL_SIZE as u64;
-
-/// How many bytes the kernel allows for the messages of a socket that are on their way. Twice as much counts, with some overhead.
-const KERNEL_LIMIT: &str = "/proc/sys/net/core/wmem_max";
 
 /// The cluster is too large for the kernel's settings.
 #[derive(Debug, thiserror::Error)]
@@ -24,14 +20,12 @@ pub struct TooLarge {
 
 /// Chooses a size with which the next CIB arrives. It will be about as large as the last one, which is in the folder of saved inputs.
 pub fn choose(folder: &Path) -> Result<usize, TooLarge> {
-    let kernel = fs::read_to_string(KERNEL_LIMIT).ok().and_then(|text| text.trim().parse().ok());
-    size_for(newest_input(folder), kernel.unwrap_or(USUAL))
+    size_for(newest_input(folder), pengine_host::ipc::sendable_size() as u64)
 }
 
-fn size_for(packed_cib: u64, kernel_limit: u64) -> Result<usize, TooLarge> {
+fn size_for(packed_cib: u64, allowed: u64) -> Result<usize, TooLarge> {
     // The CIB grows, and the answer needs some space, too.
     let needed = packed_cib.saturating_mul(2);
-    let allowed = kernel_limit.saturating_mul(2) / 10 * 9;
     if needed <= USUAL {
         return Ok(usize::try_from(USUAL).unwrap_or(usize::MAX));
     }
@@ -52,10 +46,10 @@ mod tests {
 
     #[test]
     fn messages_grow_with_the_cluster_as_far_as_the_kernel_allows() {
-        assert_eq!(size_for(0, 212_992).unwrap(), 200_000);
-        assert_eq!(size_for(150_000, 212_992).unwrap(), 300_000);
-        let error = size_for(500_000, 212_992).unwrap_err();
+        assert_eq!(size_for(0, 383_382).unwrap(), 200_000);
+        assert_eq!(size_for(150_000, 383_382).unwrap(), 300_000);
+        let error = size_for(500_000, 383_382).unwrap_err();
         assert!(error.to_string().contains("set net.core.wmem_max to at least 1000000"), "{error}");
-        assert_eq!(size_for(500_000, 1_000_000).unwrap(), 1_000_000);
+        assert_eq!(size_for(500_000, 1_800_000).unwrap(), 1_000_000);
     }
 }

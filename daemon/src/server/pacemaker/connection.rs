@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use pengine_control::{Reply, Request};
 use pengine_controller::compat::RequestDetails;
-use pengine_host::ipc::{self, Channel, Client, Form, Grantee, Message, USUAL_SIZE, flag};
+use pengine_host::ipc::{self, Channel, Client, Form, Grantee, Message, TooLarge, flag};
 use pengine_tools::{
     CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, Relay, answer_for_sbd, launcher_answer,
     reminder_for_sbd,
@@ -55,6 +55,8 @@ struct Caller {
     sender: Sender,
     program: String,
     is_privileged: bool,
+    /// The user whom it has named last. Its events show only what that user may read.
+    named_user: Option<String>,
 }
 
 /// Talks to a client until one side ends the connection.
@@ -65,15 +67,19 @@ pub(super) async fn serve(
     client: Client,
     shared: Arc<Shared>,
 ) -> io::Result<()> {
-    if !timeout(UNAUTHORIZED_TIME, ipc::is_greeting(&mut stream)).await? {
-        return Ok(());
-    }
+    let Some(wanted_size) = timeout(UNAUTHORIZED_TIME, ipc::read_greeting(&mut stream)).await? else { return Ok(()) };
     let sender = shared.policy.sender(&peer(&stream).await?);
     if sender.access == Access::Nothing {
         return timeout(UNAUTHORIZED_TIME, ipc::refuse(&mut stream)).await?;
     }
-    let channel = timeout(SEND_TIME, Channel::open(&mut stream, name, client, Grantee::Client, USUAL_SIZE)).await??;
-    let caller = Caller { sender, program: UNKNOWN_PROGRAM.to_owned(), is_privileged: shared.policy.is_privileged(client.uid) };
+    let size = shared.message_size.choose(wanted_size);
+    let channel = timeout(SEND_TIME, Channel::open(&mut stream, name, client, Grantee::Client, size)).await??;
+    let caller = Caller {
+        sender,
+        program: UNKNOWN_PROGRAM.to_owned(),
+        is_privileged: shared.policy.is_privileged(client.uid),
+        named_user: None,
+    };
     let (inbox, form) = (ipc::Inbox::new(LONGEST_LINE), Form::Compressing);
     let mut connection = Connection {
         shared,
@@ -121,15 +127,17 @@ impl Connection {
         let Some(message) = self.inbox.take(datagram).map_err(|error| self.failure(error))? else { return Ok(()) };
         let id = message.id;
         self.form = message.form;
-        let request = self.parse(message).await?;
+        let mut request = self.parse(message).await?;
         let purpose = request.purpose();
         if let IpcPurpose::Introduction(name) = &purpose {
             // A program without a name of its own has this before its tag.
             self.caller.program = name.replace("(null)", UNKNOWN_PROGRAM);
         }
-        if let Some(notice) = request.advance_notice() {
-            self.deliver(id, IpcAnswer { event: Some(notice), ..IpcAnswer::default() }).await?;
+        if let Some(user) = request.user() {
+            self.caller.named_user = Some(user.to_owned());
         }
+        self.deliver(id, request.advance_notice()).await?;
+        let failure = request.failure();
         let is_sbd = self.caller.is_privileged && self.caller.program == sbd::CLIENT_NAME;
         if is_sbd || purpose == IpcPurpose::Subscription(true) {
             self.prepare_farewell()?;
@@ -154,7 +162,11 @@ impl Connection {
                 self.relayed(move |relay| request.answer(&program, relay)).await?
             }
         };
-        self.deliver(id, answer.map_err(|reason| self.failure(reason))?).await
+        match (self.deliver(id, answer.map_err(|reason| self.failure(reason))?).await, failure) {
+            // The tool wouldn't notice the end of its connection before its timeout.
+            (Err(error), Some(failure)) if error.kind() == io::ErrorKind::FileTooLarge => self.deliver(id, failure).await,
+            (result, _) => result,
+        }
     }
 
     /// Unpacking and parsing a large message would hold up sbd's answers.
@@ -190,7 +202,8 @@ impl Connection {
 
     async fn tell_changes(&mut self) -> io::Result<()> {
         let (Some((mut watch, _)), origin) = (self.watch.take(), self.origin()) else { return Ok(()) };
-        let (event, watch) = self.relayed(move |relay| (watch.next_event(origin, relay), watch)).await?;
+        let user = self.caller.named_user.clone();
+        let (event, watch) = self.relayed(move |relay| (watch.next_event(origin, user.as_deref(), relay), watch)).await?;
         self.watch = Some((watch, Instant::now() + WATCH_INTERVAL));
         self.deliver(0, IpcAnswer { event: event.map_err(|reason| self.failure(reason))?, ..IpcAnswer::default() }).await
     }
@@ -198,9 +211,12 @@ impl Connection {
     async fn deliver(&self, id: i32, answer: IpcAnswer) -> io::Result<()> {
         answer.failure.into_iter().for_each(|reason| drop(self.failure(reason)));
         for (text, flags) in [(answer.response, 0), (answer.event, flag::EVENT)] {
-            let (Some(text), form) = (text, self.form) else { continue };
-            let datagrams = spawn_blocking(move || form.datagrams(id, flags, &text, USUAL_SIZE)).await?;
-            for datagram in datagrams.map_err(|error| self.failure(error))? {
+            let (Some(text), form, largest) = (text, self.form, self.channel.largest()) else { continue };
+            let datagrams = spawn_blocking(move || form.datagrams(id, flags, &text, largest)).await?;
+            for datagram in datagrams.map_err(|error| self.too_large(error))? {
+                if ipc::Header::read(&datagram).is_ok_and(|header| header.packed_size > 0) {
+                    self.shared.message_size.note(datagram.len());
+                }
                 let sent = match flags {
                     flag::EVENT => timeout(SEND_TIME, self.channel.send_event(&datagram)).await?,
                     _ => timeout(SEND_TIME, self.channel.respond(&datagram)).await?,
@@ -213,6 +229,13 @@ impl Connection {
             }
         }
         Ok(())
+    }
+
+    fn too_large(&self, error: TooLarge) -> io::Error {
+        self.shared.message_size.note(error.packed);
+        let advice = "the next connection allows more, up to 4 MB. To have that from the start, raise PCMK_ipc_buffer and the sysctl \
+                      net.core.wmem_max";
+        io::Error::new(io::ErrorKind::FileTooLarge, self.failure(format_args!("{error}; {advice}")))
     }
 
     /// Logs why a request has failed, because Pacemaker's tools show only a number.
@@ -230,10 +253,8 @@ impl Connection {
 
 impl Caller {
     async fn request(&self, shared: &Shared, request: Request, details: RequestDetails) -> Reply {
-        match self.sender.judge_from(Some(self.program.clone()), request).await {
-            Ok((source, request)) => {
-                shared.inbox.request_as(source.with_details(RequestDetails { takes_copy: true, ..details }), request).await
-            }
+        match self.sender.judge_from(Some(self.program.clone()), request, RequestDetails { takes_copy: true, ..details }).await {
+            Ok((source, request)) => shared.inbox.request_as(source, request).await,
             Err(refusal) => Reply::Refused(refusal),
         }
     }

@@ -3,6 +3,7 @@
 //! They are served by a thread of their own, so that a long decision doesn't make sbd reset the node.
 
 mod connection;
+mod message_size;
 mod sbd;
 
 use std::io;
@@ -24,6 +25,7 @@ use super::access::Policy;
 use super::places::Places;
 use super::{PAUSE, Server};
 use crate::inbox::Inbox;
+use message_size::MessageSize;
 pub(crate) use sbd::SbdLink;
 
 /// The socket that shows that the others are ours. Nobody connects to it.
@@ -72,6 +74,7 @@ struct Shared {
     privileged: Arc<Semaphore>,
     others: Mutex<Places>,
     connections: AtomicU64,
+    message_size: MessageSize,
 }
 
 impl PacemakerSockets {
@@ -100,6 +103,7 @@ impl PacemakerSockets {
             privileged: Arc::new(Semaphore::new(MAX_PRIVILEGED)),
             others: Mutex::new(Places::new(MAX_OF_OTHERS.0, MAX_OF_OTHERS.1)),
             connections: AtomicU64::new(1),
+            message_size: MessageSize::of_process(),
         };
         let ((stop, ending), (has_stopped, stopped)) = (oneshot::channel(), oneshot::channel());
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;

@@ -6,16 +6,16 @@ use pengine::check::{Code, Finding, new_findings};
 use pengine::cib::storable::check_element;
 use pengine::cib::{EditableCib, ElementId, ElementRef, FEATURE_SET, write_xml};
 use pengine::{Cib, Severity};
-use pengine_control::{Change, CibChange, ClientError, Refusal, Reply, Request, TicketChange, Version};
+use pengine_control::{
+    Change, CibChange, ClientError, Original, Refusal, Reply, Request, TicketChange, Version, repeat_while_stale,
+};
+use pengine_controller::core::change::records::is_own_record;
 use pengine_controller::core::{TO_BE_REMOVED, own_schema, with_own_schema};
 use pengine_host::agents::{AgentCatalog, RemarkKind};
 
-use super::{Edit, epochs, parse, version_of};
+use super::{Edit, Reliance, epochs, parse, version_of};
 use crate::installed;
 use crate::session::{Session, ToolError, real_now, unexpected_reply};
-
-/// How often a change is repeated because another one came first.
-const ATTEMPTS: usize = 20;
 
 const OF_THE_DAEMON: &str = "of the state, only node attributes can be changed in that way, and tickets apart from the configuration; use \
                              crm_resource --refresh or stonith_admin --confirm for the rest";
@@ -26,6 +26,28 @@ type Attributes<'c> = BTreeMap<(&'c str, &'c str), &'c str>;
 /// The attributes of each ticket.
 type Tickets<'c> = BTreeMap<&'c str, BTreeMap<&'c str, &'c str>>;
 
+/// Why an attempt to change the configuration has failed.
+enum Failure {
+    /// Somebody else has changed it first.
+    Overtaken(Refusal),
+    Other(ToolError),
+}
+
+impl From<ToolError> for Failure {
+    fn from(error: ToolError) -> Self {
+        Self::Other(error)
+    }
+}
+
+impl From<Failure> for ToolError {
+    fn from(failure: Failure) -> Self {
+        match failure {
+            Failure::Overtaken(refusal) => Self::outdated(refusal),
+            Failure::Other(error) => error,
+        }
+    }
+}
+
 impl Session<'_> {
     pub(crate) fn cluster_cib(&mut self) -> Result<(String, Version), ToolError> {
         match self.ask(&Request::Cib { section: None })? {
@@ -34,55 +56,64 @@ impl Session<'_> {
         }
     }
 
-    /// If the configuration has changed since it was read, the edit is made again.
-    pub(super) fn change_cluster(&mut self, edit: Edit<'_>) -> Result<(), ToolError> {
-        for _ in 0..ATTEMPTS {
-            let (text, version) = self.cluster_cib()?;
-            let before = parse(text)?;
-            let mut after = before.clone();
-            edit(&mut after)?;
-            check_element(after.root()).map_err(ToolError::unusable)?;
-            follow_device_digests(&before, &mut after);
-            let (old, new) = (transient_attributes(&before), transient_attributes(&after));
-            let is_of_state = configuration_of(&before) == configuration_of(&after);
-            if other_state(&before, &before, is_of_state) != other_state(&after, &before, is_of_state) {
-                if is_of_state {
-                    return Err(ToolError::usage(OF_THE_DAEMON));
-                }
-                self.warn(OF_THE_DAEMON);
+    /// The coordinator applies the edit to the configuration that it has by then. If it can't, the edit is made again.
+    pub(super) fn change_cluster(&mut self, reliance: &Reliance, edit: Edit<'_>) -> Result<(), ToolError> {
+        repeat_while_stale(|| self.attempt(reliance, edit), |failure| matches!(failure, Failure::Overtaken(_)))
+            .map_err(Into::into)
+    }
+
+    fn attempt(&mut self, reliance: &Reliance, edit: Edit<'_>) -> Result<(), Failure> {
+        let (text, version) = self.cluster_cib()?;
+        let before = parse(text)?;
+        let mut after = before.clone();
+        edit(&mut after)?;
+        check_element(after.root()).map_err(ToolError::unusable)?;
+        follow_device_digests(&before, &mut after);
+        let (old, new) = (transient_attributes(&before), transient_attributes(&after));
+        let is_of_state = configuration_of(&before) == configuration_of(&after);
+        if other_state(&before, &before, is_of_state) != other_state(&after, &before, is_of_state) {
+            if is_of_state {
+                return Err(ToolError::usage(OF_THE_DAEMON).into());
             }
-            if is_of_state && ticket_states(&before) != ticket_states(&after) {
-                self.change_tickets(&ticket_states(&before), &ticket_states(&after))?;
-                return self.change_attributes(&old, &new);
-            }
-            if !is_of_state {
-                self.accept_new_unfencing_digests(&old, &new)?;
-            }
-            if (is_of_state && old != new) || self.try_replacement(&before, &after, after.to_xml(), version)? {
-                return self.change_attributes(&old, &new);
-            }
+            self.warn(OF_THE_DAEMON);
         }
-        Err(ToolError::outdated("others change the configuration all the time; try again"))
+        if is_of_state && ticket_states(&before) != ticket_states(&after) {
+            self.change_tickets(&ticket_states(&before), &ticket_states(&after))?;
+        } else if !is_of_state || old == new {
+            self.accept_new_unfencing_digests(&old, &new)?;
+            let original = match reliance {
+                Reliance::Elements(ids) => configuration_of(&before).1.and_then(|text| Original::new(text, ids.clone())),
+                Reliance::Everything => None,
+            };
+            self.replace(&before, &after, after.to_xml_without(|element| element.name() == "status"), version, original)?;
+        }
+        Ok(self.change_attributes(&old, &new)?)
     }
 
     pub(super) fn replace_in_cluster(&mut self, xml: String, new: &Cib) -> Result<(), ToolError> {
         let ((text, present), base) = (self.cluster_cib()?, version_of(new.root()));
-        if epochs(base) >= epochs(present) && self.try_replacement(&parse(text)?, new, xml, present)? {
-            return Ok(());
+        if epochs(base) < epochs(present) {
+            return Err(ToolError::outdated(Refusal::Stale { base, present }));
         }
-        Err(ToolError::outdated(Refusal::Stale { base, present: self.cluster_cib()?.1 }))
+        Ok(self.replace(&parse(text)?, new, xml, present, None)?)
     }
 
-    /// Returns false if somebody else has changed the configuration first.
-    fn try_replacement(&mut self, before: &Cib, after: &Cib, xml: String, base: Version) -> Result<bool, ToolError> {
+    fn replace(
+        &mut self,
+        before: &Cib,
+        after: &Cib,
+        xml: String,
+        base: Version,
+        original: Option<Box<Original>>,
+    ) -> Result<(), Failure> {
         let doubts = if self.is_for_agent() { Vec::new() } else { self.doubts(before, after)? };
-        match self.try_change(Change::Cib(CibChange::Replace { xml, base: Some(base) }))? {
-            Err(ClientError::Refused(Refusal::Stale { .. })) => return Ok(false),
-            Err(ClientError::Refused(invalid @ Refusal::Invalid { .. })) => return Err(ToolError::unusable(invalid)),
-            result => result?,
+        match self.try_edit(Change::Cib(CibChange::Replace { xml, base: Some(base) }), original)? {
+            Err(ClientError::Refused(stale @ Refusal::Stale { .. })) => return Err(Failure::Overtaken(stale)),
+            Err(ClientError::Refused(invalid @ Refusal::Invalid { .. })) => return Err(ToolError::unusable(invalid).into()),
+            result => result.map_err(ToolError::from)?,
         }
         doubts.iter().for_each(|doubt| self.warn(doubt));
-        Ok(true)
+        Ok(())
     }
 
     /// What looks misspelt in a change. Fails if a resource would lose its agent.
@@ -124,8 +155,12 @@ impl Session<'_> {
     }
 
     fn change_attributes(&mut self, old: &Attributes<'_>, new: &Attributes<'_>) -> Result<(), ToolError> {
-        let removed = old.keys().filter(|place| !new.contains_key(place));
-        for place @ &(node, name) in removed.chain(new.keys().filter(|place| old.get(place) != new.get(place))) {
+        let mut removed: Vec<_> = old.keys().filter(|place| !new.contains_key(place)).collect();
+        // Whoever clears the attributes of a node doesn't mean the cluster's records among them.
+        if !removed.iter().all(|(_, name)| is_own_record(name)) {
+            removed.retain(|(_, name)| !is_own_record(name));
+        }
+        for place @ &(node, name) in removed.into_iter().chain(new.keys().filter(|place| old.get(place) != new.get(place))) {
             self.set_transient(node, name, new.get(place).copied())?;
         }
         Ok(())

@@ -28,6 +28,36 @@ pub(super) use xpath::{path_of, select};
 /// A change of a document.
 type Edit<'e> = &'e dyn Fn(&mut Cib) -> Result<(), ToolError>;
 
+/// What an edit relies on beside the things that it changes. If somebody else changes that first, the edit is made again.
+#[derive(Debug, Clone)]
+pub(super) enum Reliance {
+    /// The elements with these ids, which it replaces.
+    Elements(Vec<String>),
+    /// The whole configuration, because it replaces a section or names a version.
+    Everything,
+}
+
+impl Reliance {
+    pub(super) const NOTHING: Self = Self::Elements(Vec::new());
+
+    /// That of replacing an element with this one.
+    pub(super) fn of_replacement(element: ElementRef<'_>) -> Self {
+        element.id().map_or(Self::Everything, |id| Self::Elements(vec![id.to_owned()]))
+    }
+
+    pub(super) fn of_patch(patch: ElementRef<'_>) -> Self {
+        if patch.child("version").is_some() { Self::Everything } else { Self::NOTHING }
+    }
+
+    /// That of several edits that count as one.
+    pub(super) fn of_all(all: impl IntoIterator<Item = Self>) -> Self {
+        all.into_iter().fold(Self::NOTHING, |one, other| match (one, other) {
+            (Self::Elements(one), Self::Elements(other)) => Self::Elements([one, other].concat()),
+            _ => Self::Everything,
+        })
+    }
+}
+
 /// XML from the command line.
 #[derive(Debug, Args)]
 #[group(id = "input", multiple = false)]
@@ -71,9 +101,14 @@ impl Session<'_> {
 
     /// Changes the document.
     pub(super) fn change_cib(&mut self, edit: Edit<'_>) -> Result<(), ToolError> {
+        self.change_cib_relying_on(&Reliance::NOTHING, edit)
+    }
+
+    /// The same for an edit that relies on more than it changes.
+    pub(super) fn change_cib_relying_on(&mut self, reliance: &Reliance, edit: Edit<'_>) -> Result<(), ToolError> {
         match self.file() {
             Some(path) => self.change_file(path, edit),
-            None => self.change_cluster(edit),
+            None => self.change_cluster(reliance, edit),
         }
     }
 

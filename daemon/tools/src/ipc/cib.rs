@@ -9,7 +9,7 @@ use pengine_controller::rejection::DENIED_BY_ACLS;
 
 use super::{Answered, IpcOrigin, IpcRequest, ack, cib_view, has_flag};
 use crate::cibadmin::{bump, erase, remove, upgrade};
-use crate::document::{apply, create, delete, modify, modify_element, path_of, replace, replace_element, select};
+use crate::document::{Reliance, apply, create, delete, modify, modify_element, path_of, replace, replace_element, select};
 use crate::session::{Session, ToolError, status};
 use crate::xml::element;
 
@@ -127,7 +127,18 @@ impl<'r> CibRequest<'r> {
             "cib_commit_transact" => self.data()?.children().map(|element| Self { element, ..self }).collect(),
             _ => vec![self],
         };
-        session.change_cib(&|cib| cib_view::edit(cib, |cib| steps.iter().try_for_each(|step| step.edit(cib))))
+        let reliance = Reliance::of_all(steps.iter().map(|step| step.reliance()));
+        session
+            .change_cib_relying_on(&reliance, &|cib| cib_view::edit(cib, |cib| steps.iter().try_for_each(|step| step.edit(cib))))
+    }
+
+    fn reliance(self) -> Reliance {
+        match (self.operation(), self.data()) {
+            ("cib_replace", Ok(data)) => Reliance::of_replacement(data),
+            ("cib_apply_diff", Ok(patch)) => Reliance::of_patch(patch),
+            ("cib_create" | "cib_modify" | "cib_delete", _) => Reliance::NOTHING,
+            _ => Reliance::Everything,
+        }
     }
 
     fn edit(self, cib: &mut Cib) -> Result<(), ToolError> {

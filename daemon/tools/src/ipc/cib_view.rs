@@ -53,13 +53,16 @@ pub(super) fn edit(cib: &mut Cib, edit: impl Fn(&mut Cib) -> Result<(), ToolErro
 pub struct CibWatch(Option<Cib>);
 
 impl CibWatch {
-    /// The event that tells of the changes since the last call, if there are any. This blocks while the relay does.
+    /// The event that tells of the changes since the last call, if there are any that `user` may read. This blocks while the relay does.
     ///
     /// # Errors
     ///
     /// The CIB can't be read.
-    pub fn next_event(&mut self, origin: IpcOrigin, relay: Relay<'_>) -> Result<Option<String>, String> {
-        let present = read(&mut Session::relayed(&relayed_environment(), relay), origin).map_err(|error| error.message)?;
+    pub fn next_event(&mut self, origin: IpcOrigin, user: Option<&str>, relay: Relay<'_>) -> Result<Option<String>, String> {
+        let environment = relayed_environment();
+        let session = &mut Session::relayed(&environment, relay);
+        session.act_for(user);
+        let present = read(session, origin).map_err(|error| error.message)?;
         let patch = self.0.as_ref().and_then(|last| difference(last.root(), present.root(), true));
         self.0 = Some(present);
         Ok(patch.as_deref().map(change_event))

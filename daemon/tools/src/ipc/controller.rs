@@ -2,12 +2,12 @@
 
 use pengine::base_name;
 use pengine::cib::ElementRef;
-use pengine_control::{ExtendedRequest, NodeName, Reply, Request};
+use pengine_control::{ExtendedRequest, NodeName};
 
 use super::{IpcOrigin, IpcRequest};
 use crate::crm_resource::top_resources;
-use crate::crmadmin::controller_state;
-use crate::session::{Session, ToolError, unexpected_reply};
+use crate::crmadmin::{COORDINATOR_PATIENCE, await_coordinator, controller_state, coordinator, status};
+use crate::session::{Session, ToolError};
 use crate::xml::element;
 
 /// The event that answers a request. None if it needs none.
@@ -50,13 +50,9 @@ pub(super) fn answer(session: &mut Session<'_>, tool: &IpcRequest) -> Result<Opt
             element("node_state", &[], "")
         }
         "ping" => {
-            let status = match session.ask(&Request::Status)? {
-                Reply::Status(status) => status,
-                other => return Err(unexpected_reply(other)),
-            };
-            let coordinator = status.nodes.iter().find(|node| node.dc).map(|node| node.name.as_str());
-            let asked =
-                request.attr("crm_host_to").or(coordinator).ok_or_else(|| ToolError::failed("no node decides just now"))?;
+            let named = request.attr("crm_host_to");
+            let status = if named.is_some() { status(session)? } else { await_coordinator(session, COORDINATOR_PATIENCE)? };
+            let asked = named.or_else(|| coordinator(&status)).unwrap_or_default();
             let (name, state) = controller_state(&status.nodes, status.transition.state, asked)?;
             name.clone_into(&mut source);
             let subsystem = request.attr("crm_sys_to").unwrap_or("crmd");

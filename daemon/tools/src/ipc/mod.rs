@@ -140,10 +140,32 @@ impl IpcRequest {
         }
     }
 
-    /// An event that the tool needs before the answer, if that may take long.
+    /// The user for whom the tool asks, if it names one (IPC-6).
     #[must_use]
-    pub fn advance_notice(&self) -> Option<String> {
-        (self.service == IpcService::Fencer && !self.waits).then(|| fencer::advance_notice(self.payload())).flatten()
+    pub fn user(&self) -> Option<&str> {
+        ["cib_user", "attr_user", "crm_user", "acl_target"].into_iter().find_map(|name| self.payload().attr(name))
+    }
+
+    /// What the tool needs before the answer, if that may take long.
+    pub fn advance_notice(&mut self) -> IpcAnswer {
+        match self.service {
+            IpcService::Fencer if !self.waits => {
+                IpcAnswer { event: fencer::advance_notice(self.payload()), ..IpcAnswer::default() }
+            }
+            // The tool is far more patient with the event than with the acknowledgement.
+            IpcService::Controller if self.waits && self.payload().attr("crm_task") == Some("ping") => {
+                self.waits = false;
+                IpcAnswer { response: Some(ack(EVENT_FOLLOWS)), ..IpcAnswer::default() }
+            }
+            _ => IpcAnswer::default(),
+        }
+    }
+
+    /// The answer in place of one that can't be sent, if the tool understands one.
+    #[must_use]
+    pub fn failure(&self) -> Option<IpcAnswer> {
+        matches!(self.service, IpcService::Cib { .. })
+            .then(|| self.delivery(cib::reply(self.payload(), Err(&ToolError::failed("")))))
     }
 
     /// Carries the request out. This blocks while the relay does.
@@ -154,6 +176,7 @@ impl IpcRequest {
     pub fn answer(&self, program: &str, relay: Relay<'_>) -> Result<IpcAnswer, String> {
         let environment = relayed_environment();
         let session = &mut Session::relayed(&environment, relay);
+        session.act_for(self.user());
         let (answer, failure) = match self.service {
             IpcService::Attributes => match attributes::answer(session, self) {
                 // The tools take any acknowledgement for a success (IPC-16).

@@ -4,9 +4,10 @@ use std::io::{self, IsTerminal};
 use std::time::{Duration, Instant};
 
 use clap::{Arg, Args};
+use pengine::cib::{EditableCib, write_xml};
 use pengine_control::{
-    Aim, Change, ClusterStatus, ExtendedRequest, Forecast, NodeChange, Reply, Request, RequestOptions, ResourceChange, Version,
-    exit_status,
+    Aim, Change, CibChange, ClusterStatus, ExtendedRequest, Forecast, NodeChange, Original, Reply, Request, RequestOptions,
+    ResourceChange, Version, exit_status, repeat_while_stale,
 };
 use pengine_controller::compat::AskLine;
 use pengine_controller::core::Ask;
@@ -48,6 +49,30 @@ pub(super) fn unused_force(force: Arg) -> Arg {
     force.hide(true)
 }
 
+/// What the daemon needs to apply an edit of this CIB to a later one. The edit replaces the elements with these ids as a whole.
+pub(super) fn original_of(cib: &EditableCib, replaced: Vec<String>) -> Option<Box<Original>> {
+    Original::new(write_xml(cib.section("configuration")?), replaced)
+}
+
+/// Repeats a change of the newest configuration as long as others come first.
+pub(super) fn repeat_if_stale(change: impl FnMut() -> Result<(), CommandError>) -> Result<(), CommandError> {
+    repeat_while_stale(change, |error| error.is_stale)
+}
+
+impl Daemon {
+    /// Changes the configuration as a step of a longer command. Old mistakes in it don't keep the change from being made.
+    pub(super) fn edit(&self, edit: impl Fn(&mut EditableCib) -> Result<(), CommandError>) -> Result<(), CommandError> {
+        repeat_if_stale(|| {
+            let (mut cib, version) = self.configuration()?;
+            let mut options = RequestOptions::default();
+            (options.lenient, options.original) = (true, original_of(&cib, Vec::new()));
+            edit(&mut cib)?;
+            let change = Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: Some(version) });
+            self.send(&Request::Change { change, dry_run: false }, &options, None).map(drop)
+        })
+    }
+}
+
 /// A change on its way to the daemon.
 #[derive(Debug, Clone)]
 pub(super) struct Submission {
@@ -59,6 +84,8 @@ pub(super) struct Submission {
     lenient: bool,
     /// If what it removes doesn't stop, the daemon restores the configuration.
     restores: bool,
+    /// What a new configuration was made from.
+    original: Option<Box<Original>>,
 }
 
 /// How a change is sent.
@@ -68,6 +95,11 @@ enum Form {
     /// The request that makes it, and the one that tries it.
     Extended(ExtendedRequest, ExtendedRequest),
     Ask(Ask),
+}
+
+/// The words of a text in the crm language. The ids that it names are among them.
+pub(super) fn words_of(text: &str) -> Vec<String> {
+    text.split(|letter: char| letter.is_whitespace() || letter == ':').map(str::to_owned).collect()
 }
 
 fn parts_of(change: &Change) -> &[Change] {
@@ -83,6 +115,7 @@ impl From<Change> for Submission {
             form: Form::Change(change),
             lenient: false,
             restores: false,
+            original: None,
         }
     }
 }
@@ -148,6 +181,11 @@ impl Submission {
         Self { form: Form::Ask(ask), ..self }
     }
 
+    /// The same edit, which the daemon may apply to a later configuration than this one.
+    pub(super) fn made_from(self, original: Option<Box<Original>>) -> Self {
+        Self { original, ..self }
+    }
+
     /// The same change, which the daemon takes back if what it removes doesn't stop.
     pub(super) fn restoring(self, restores: bool) -> Self {
         Self { restores, ..self }
@@ -207,8 +245,7 @@ impl ChangeArgs {
 
     /// The same options for a command that loads a text.
     pub(super) fn loading(&self, text: &str) -> Self {
-        let words = text.split(|letter: char| letter.is_whitespace() || letter == ':').map(str::to_owned).collect();
-        Self { words, ..self.clone() }
+        Self { words: words_of(text), ..self.clone() }
     }
 
     /// The same options for a step that the command has to wait for.
@@ -338,6 +375,7 @@ impl ChangeArgs {
     pub(super) fn options(&self, change: &Submission) -> RequestOptions {
         let mut options = RequestOptions::default();
         (options.force, options.lenient, options.restore) = (self.force, change.lenient, change.restores);
+        options.original.clone_from(&change.original);
         options
     }
 

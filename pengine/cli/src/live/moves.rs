@@ -13,7 +13,7 @@ use pengine_host::duration::parse_lifetime;
 
 use super::super::output::print_warning;
 use super::super::{CommandError, real_now, status};
-use super::change::{ChangeArgs, Submission};
+use super::change::{ChangeArgs, Submission, original_of, repeat_if_stale};
 use super::compat::move_by_edit;
 use super::{Daemon, unexpected_reply};
 
@@ -114,14 +114,18 @@ pub(super) fn with_move(daemon: &Daemon, args: &ChangeArgs, wish: &Move) -> Resu
 
 impl MoveArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
-        let (args, wish) = (&self.common.change, self.common.wish(false));
-        if !self.once {
-            return self.common.make(daemon, &wish);
-        }
-        let (present, _) = daemon.configuration()?;
-        let (moved, version) = with_move(daemon, args, &wish)?;
+        let wish = self.common.wish(false);
+        if self.once { repeat_if_stale(|| self.move_once(daemon, &wish)) } else { self.common.make(daemon, &wish) }
+    }
+
+    fn move_once(&self, daemon: &Daemon, wish: &Move) -> Result<(), CommandError> {
+        let args = &self.common.change;
+        let (present, read) = daemon.configuration()?;
+        let (moved, version) = with_move(daemon, args, wish)?;
+        let original =
+            original_of(&present, Vec::new()).filter(|_| (read.admin_epoch, read.epoch) == (version.admin_epoch, version.epoch));
         let edit = Change::Cib(CibChange::Replace { xml: moved.to_xml(), base: Some(version) });
-        let first = Submission::from(wish.command()).by_constraints(edit.clone());
+        let first = Submission::from(wish.command()).by_constraints(edit.clone()).made_from(original);
         let clear = removal_of_new_moves(&present, &moved);
         refuse_return(daemon, args, &first, [edit, clear.clone()])?;
         if args.is_dry_run() {
@@ -129,6 +133,9 @@ impl MoveArgs {
         }
         let (args, deadline) = (args.waiting(), args.deadline());
         let moved = args.carry_out(daemon, &first, deadline);
+        if moved.as_ref().is_err_and(|error| error.is_stale) {
+            return moved.map(drop);
+        }
         // The constraint must go also if the move has failed. If it was never saved, nothing has to go.
         let is_saved = moved.is_ok() || daemon.status()?.version.epoch != version.epoch;
         let cleared = is_saved.then(|| args.carry_out(daemon, &Submission::from(clear.clone()).by_constraints(clear), deadline));

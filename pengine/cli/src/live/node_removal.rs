@@ -1,10 +1,9 @@
 //! What `pengine cluster remove` asks of the running cluster.
 
 use pengine::Cib;
-use pengine::cib::EditableCib;
 use pengine::cib::edit::remove_mentions_of_nodes;
 use pengine::crm_language::remove;
-use pengine_control::{Change, CibChange, Request, RequestOptions, exit_status};
+use pengine_control::exit_status;
 
 use super::super::socket::SocketArg;
 use super::super::{CommandError, status};
@@ -44,18 +43,12 @@ pub(crate) fn ids_and_names(socket: &SocketArg) -> Result<Vec<(String, String)>,
 
 /// Removes a node from the configuration of the running cluster, with its constraints and fencing levels.
 pub(crate) fn remove_node(socket: &SocketArg, name: &str) -> Result<(), CommandError> {
-    let daemon = daemon_at(socket);
-    let (xml, version) = daemon.cib_text(None)?;
-    let invalid = |error: &dyn std::fmt::Display| CommandError::new(status::UNREADABLE, error);
-    let cib = Cib::parse(xml).map_err(|error| invalid(&error))?;
-    if cib.section("nodes").into_iter().flat_map(|nodes| nodes.children()).all(|node| node.attr("uname") != Some(name)) {
+    if ids_and_names(socket)?.iter().all(|(_, known)| known != name) {
         return Ok(());
     }
-    let mut changed = EditableCib::parse(&cib.to_xml()).map_err(|error| invalid(&error))?;
-    remove(&mut changed, &[name.to_owned()]).map_err(|error| invalid(&error))?;
-    remove_mentions_of_nodes(&mut changed, |node| node == name);
-    let change = Change::Cib(CibChange::Replace { xml: changed.to_xml(), base: Some(version) });
-    let mut options = RequestOptions::default();
-    options.lenient = true;
-    daemon.send(&Request::Change { change, dry_run: false }, &options, None).map(drop)
+    daemon_at(socket).edit(|cib| {
+        remove(cib, &[name.to_owned()]).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+        remove_mentions_of_nodes(cib, |node| node == name);
+        Ok(())
+    })
 }

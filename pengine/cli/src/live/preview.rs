@@ -8,7 +8,8 @@ use pengine::cib::{ElementId, ElementRef};
 use pengine::record::configured_remotes;
 use pengine::{Cib, Settings, Severity, Snapshot};
 use pengine_control::{
-    Change, ClientError, Forecast, NodeChange, ProblemKind, Refusal, Reply, Request, ResourceChange, StepKind, exit_status,
+    Change, ClientError, Forecast, NodeChange, Original, ProblemKind, Refusal, Reply, Request, RequestOptions, ResourceChange,
+    StepKind, exit_status,
 };
 use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
 
@@ -31,8 +32,17 @@ pub(super) struct Preview {
 impl Preview {
     /// Asks the daemon for a preview. Returns `None` if the daemon refuses: the change itself then fails with the reason.
     pub(super) fn of(daemon: &Daemon, change: &Change) -> Result<Option<Self>, CommandError> {
+        Self::with(daemon, change, &RequestOptions::default())
+    }
+
+    fn with(daemon: &Daemon, change: &Change, options: &RequestOptions) -> Result<Option<Self>, CommandError> {
         let mut client = daemon.connect_with_timeout()?;
-        let Ok(Reply::Cib { xml: after, .. }) = client.ask(&Request::Preview { change: change.clone() }) else { return Ok(None) };
+        let after = match client.ask_with(&Request::Preview { change: change.clone() }, options) {
+            Ok((Reply::Cib { xml, .. }, _)) => xml,
+            // The change would be refused, too, or else be made without its checks.
+            Err(stale @ ClientError::Refused(Refusal::Stale { .. })) => return Err(stale.into()),
+            _ => return Ok(None),
+        };
         match client.ask(&Request::Cib { section: None })? {
             Reply::Cib { xml: before, .. } => Ok(Some(Self { before, after })),
             other => Err(unexpected_reply(other)),
@@ -145,10 +155,22 @@ impl Refuses {
 
 /// Prints the new findings that a change causes. Fails if one of them keeps the change from being made.
 pub(super) fn check_change(daemon: &Daemon, change: &Change, refuses: Refuses) -> Result<Option<Preview>, CommandError> {
-    let preview = match Preview::of(daemon, change)? {
+    check_edit(daemon, change, None, refuses)
+}
+
+/// The same for a new configuration, which the daemon may apply to a later one than its original.
+pub(super) fn check_edit(
+    daemon: &Daemon,
+    change: &Change,
+    original: Option<Box<Original>>,
+    refuses: Refuses,
+) -> Result<Option<Preview>, CommandError> {
+    let mut options = RequestOptions::default();
+    options.original = original;
+    let preview = match Preview::with(daemon, change, &options)? {
         Some(preview) => preview,
         None if refuses == Refuses::Everything => {
-            match daemon.connect_with_timeout()?.ask(&Request::Preview { change: change.clone() }) {
+            match daemon.connect_with_timeout()?.ask_with(&Request::Preview { change: change.clone() }, &options) {
                 // The daemon understands the request, and says what is wrong with the change.
                 Err(error) if !matches!(error, ClientError::Refused(Refusal::Malformed { .. })) => return Err(error.into()),
                 _ => {}

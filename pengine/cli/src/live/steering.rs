@@ -2,7 +2,7 @@
 
 use pengine::cib::EditableCib;
 use pengine::{Cib, Settings};
-use pengine_control::{Change, CibChange, ClusterStatus, Failure, Request, RequestOptions, TransitionState};
+use pengine_control::{Change, ClusterStatus, Failure, Request, RequestOptions, TransitionState};
 use pengine_controller::verdict::{Issue, Verdict};
 
 use super::super::socket::SocketArg;
@@ -12,9 +12,6 @@ use super::health::{details, verdict_over};
 use super::node_removal::daemon_at;
 
 pub(crate) use super::change::confirm;
-
-/// How often an edit is made again if somebody else has changed the configuration meanwhile. Some agents do that.
-const MOST_EDITS: usize = 10;
 
 /// The daemon of this machine.
 #[derive(Debug)]
@@ -62,13 +59,10 @@ impl Steering {
 
     /// Changes the configuration, without overwriting another change.
     pub(crate) fn edit(&self, edit: impl Fn(&mut EditableCib)) -> Result<(), CommandError> {
-        let attempt = || {
-            let (mut cib, version) = self.0.configuration()?;
-            edit(&mut cib);
-            self.change(Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: Some(version) }))
-        };
-        let is_final = |result: &Result<(), CommandError>| !result.as_ref().is_err_and(|error| error.is_stale);
-        std::iter::repeat_with(attempt).take(MOST_EDITS).find(is_final).unwrap_or_else(attempt)
+        self.0.edit(|cib| {
+            edit(cib);
+            Ok(())
+        })
     }
 
     /// A problem with its cause and its remedy, as an item of a list.

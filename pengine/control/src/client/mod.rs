@@ -10,7 +10,9 @@ use std::time::Duration;
 use serde::Serialize;
 
 use self::waiting::{HeldUp, Waiting};
-use crate::{Event, ExtendedRequest, Refusal, Reply, ReplyDetails, Request, RequestOptions, WithFields};
+use crate::{
+    Event, ExtendedRequest, NamedUser, Refusal, Reply, ReplyDetails, Request, RequestOptions, USER_VARIABLE, WithFields,
+};
 
 /// A connection to a daemon.
 #[derive(Debug)]
@@ -18,6 +20,7 @@ pub struct Client {
     stream: BufReader<UnixStream>,
     path: PathBuf,
     waiting: Option<Waiting>,
+    user: NamedUser,
 }
 
 /// The reason why a request failed.
@@ -110,6 +113,9 @@ impl ClientError {
 impl Client {
     /// Connects to the daemon that listens at a path.
     ///
+    /// If the environment variable `CIB_user` names a user, that user's access control lists apply to all requests. The daemon ignores
+    /// the name unless the process could also make a [`Request::OnBehalf`] for somebody else.
+    ///
     /// # Errors
     ///
     /// [`ClientError::Unreachable`] and [`ClientError::NotAllowed`].
@@ -118,7 +124,16 @@ impl Client {
             ErrorKind::PermissionDenied => ClientError::NotAllowed { path: path.to_owned() },
             _ => ClientError::Unreachable { path: path.to_owned(), source },
         })?;
-        Ok(Self { stream: BufReader::new(stream), path: path.to_owned(), waiting: None })
+        // A name that is no valid text must not count as none.
+        let named = std::env::var_os(USER_VARIABLE).filter(|name| !name.is_empty());
+        let user = NamedUser { for_user: named.map(|name| name.to_string_lossy().into_owned()) };
+        Ok(Self { stream: BufReader::new(stream), path: path.to_owned(), waiting: None, user })
+    }
+
+    /// Names a user in place of the one in the environment.
+    #[doc(hidden)]
+    pub fn act_for(&mut self, user: &str) {
+        self.user.for_user = Some(user.to_owned());
     }
 
     /// Limits how long the client waits for each answer. Without a limit it waits forever.
@@ -165,7 +180,7 @@ impl Client {
     }
 
     fn exchange_lines(&mut self, request: &impl Serialize) -> Result<String, ClientError> {
-        let mut line = serde_json::to_string(request)?;
+        let mut line = serde_json::to_string(&WithFields { message: request, fields: &self.user })?;
         line.push('\n');
         self.stream.get_mut().write_all(line.as_bytes()).map_err(|source| self.broken(source))?;
         if let Some(waiting) = self.waiting {

@@ -3,7 +3,7 @@
 //! Between the socket and the coordinator, a call travels as a [`Request`] with a [`RequestSource`], because released nodes and
 //! programs expect that. If no `Request` can say what is asked, that is in the source, and the `Request` only says which rights it needs.
 
-use pengine_control::{Aim, Change, ExtendedRequest, Request, RequestOptions};
+use pengine_control::{Aim, Change, ExtendedRequest, NamedUser, Original, Request, RequestOptions};
 use serde::{Deserialize, Serialize};
 
 use crate::core::{
@@ -50,6 +50,12 @@ pub struct RequestDetails {
     /// See [`Caller::remote`]. The host sets it, and never the remote node itself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub remote: Option<String>,
+    /// See [`Terms::original`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub original: Option<Box<Original>>,
+    /// The user whom the client names. The node that receives the request takes the name out, and judges it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub for_user: Option<String>,
     /// The node may answer a query for the whole CIB from its own copy.
     #[serde(skip)]
     pub takes_copy: bool,
@@ -92,6 +98,7 @@ impl RequestDetails {
             takes_details: has_details(request) || options.forecast,
             wants_forecast: options.forecast,
             aim: options.aim.clone(),
+            original: options.original.clone(),
             on_stuck_removal: options.restore.then_some(OnStuckRemoval::Restore { timeout_ms: options.restore_after_ms }),
             ..Self::default()
         }
@@ -120,7 +127,8 @@ pub fn parse_line(line: &[u8]) -> Result<(Request, RequestDetails, Option<String
         },
     };
     let options: RequestOptions = serde_json::from_slice(line)?;
-    let details = RequestDetails { extended, ask, ..RequestDetails::of(&request, &options) };
+    let NamedUser { for_user } = serde_json::from_slice(line)?;
+    let details = RequestDetails { extended, ask, for_user, ..RequestDetails::of(&request, &options) };
     Ok((request, details, options.program))
 }
 
@@ -155,6 +163,8 @@ pub fn call_of(source: RequestSource, request: RequestId, what: Request) -> (Add
         ask,
         on_stuck_removal,
         remote,
+        original,
+        for_user: _,
         takes_copy: _,
     } = details;
     let (what, is_tried) = match (ask, extended) {
@@ -165,7 +175,7 @@ pub fn call_of(source: RequestSource, request: RequestId, what: Request) -> (Add
     let call = Call {
         what,
         mode: if is_tried { Mode::Try(aim.map(|aim| *aim).unwrap_or_default()) } else { Mode::Do },
-        terms: Terms { checks, needs_no_quorum, on_stuck_removal: on_stuck_removal.unwrap_or_default(), key },
+        terms: Terms { checks, needs_no_quorum, on_stuck_removal: on_stuck_removal.unwrap_or_default(), key, original },
         by: Caller { limited, author, node, remote },
     };
     (Address { request, takes_details }, call)

@@ -1,7 +1,8 @@
 //! What people, agents and programs ask of the core, and what it answers.
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, Aim, Change, ClusterStatus, FenceAction, Forecast, Lifetime, NodeChange, ResourceChange, Version,
+    AgentAnswer, AgentRequest, Aim, Change, ClusterStatus, FenceAction, Forecast, Lifetime, NodeChange, Original, ResourceChange,
+    Version,
 };
 use serde::{Deserialize, Serialize};
 
@@ -117,6 +118,9 @@ pub struct Terms {
     pub on_stuck_removal: OnStuckRemoval,
     /// Identifies a call that must take effect only once, although its node sends it again in each term.
     pub key: Option<String>,
+    /// What a new configuration was made from. With it, the change may be applied to a later version.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub original: Option<Box<Original>>,
 }
 
 /// What follows if a change removes resources that don't stop.

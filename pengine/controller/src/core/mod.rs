@@ -73,6 +73,7 @@ pub use call::{Address, Answer, Ask, Author, Call, Caller, FenceRequest, Mode, O
 pub use calls::local_copy::LocalCopy;
 pub use calls::offline::answer_offline;
 pub use change::Forget;
+pub use change::records::FAILED_ALERT;
 pub use command::{Command, Digests, ReportSource, Work, WorkerReport};
 pub use configurator::SaveDemand;
 pub use configurator::guard::Checks;
@@ -90,7 +91,6 @@ pub use members::memo::{NodeMemo, OpenOperations};
 pub use obstacles::{Obstacle, WatchdogFlaw, obstacles};
 pub use operation::{Operation, RecurringKey};
 pub use option::{ClusterOption, use_old_option_names};
-pub use overview::health::FAILED_ALERT;
 pub use overview::metric_family::{MetricFamily, metric};
 pub use overview::survey::Survey;
 pub use overview::troubles::{Course, Trouble};

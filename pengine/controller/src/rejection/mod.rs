@@ -44,6 +44,8 @@ pub enum Rejection {
     UnusableAcl { what: String, id: String, reason: String },
     #[error("the remote node {0} is not allowed to {1}. Run the command on a cluster node")]
     DeniedToRemote(String, Box<Denial>),
+    #[error("the node attribute '{0}' is reserved for the cluster's own records; choose another name")]
+    OwnRecord(String),
 
     #[error("the list of changes is empty")]
     NoChanges,

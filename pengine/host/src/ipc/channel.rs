@@ -65,6 +65,12 @@ impl Channel {
         Ok(Self { requests, events, sockets, client: client.uid, largest, is_connected: false, farewell: None, _folder: folder })
     }
 
+    /// The size of the largest message.
+    #[must_use]
+    pub fn largest(&self) -> usize {
+        self.largest
+    }
+
     /// Waits for a datagram of the client.
     ///
     /// # Errors
@@ -167,7 +173,9 @@ fn socket_name(sockets: &str, end: &str) -> [u8; 107] {
 fn bind(name: &[u8], largest: usize) -> io::Result<StdDatagram> {
     let socket = StdDatagram::bind_addr(&SocketAddr::from_abstract_name(name)?)?;
     socket.set_nonblocking(true)?;
-    sockopt::set_socket_send_buffer_size(&socket, largest)?;
+    // Only root may exceed the kernel's limit.
+    sockopt::set_socket_send_buffer_size_force(&socket, largest)
+        .or_else(|_| sockopt::set_socket_send_buffer_size(&socket, largest))?;
     sockopt::set_socket_recv_buffer_size(&socket, largest)?;
     Ok(socket)
 }

@@ -5,7 +5,7 @@ use std::io::Read as _;
 use bzip2::Compression;
 use bzip2::read::BzEncoder;
 
-use super::number;
+use super::{USUAL_SIZE, number};
 
 /// The size of a header.
 pub const HEADER_SIZE: usize = 40;
@@ -149,7 +149,8 @@ impl Form {
         let text_size = |text: &[u8]| u32::try_from(text.len() + 1).unwrap_or(u32::MAX);
         let header = Header { form: self, id, flags, text_size: text_size(bytes), packed_size: 0, part: 0 };
         match self {
-            Self::Compressing if HEADER_SIZE + bytes.len() < largest => Ok(vec![header.datagram(bytes, true)]),
+            // The kernel may lack the contiguous memory for a large datagram.
+            Self::Compressing if HEADER_SIZE + bytes.len() < largest.min(USUAL_SIZE) => Ok(vec![header.datagram(bytes, true)]),
             Self::Compressing => {
                 // The final zero byte is part of the compressed text. Large blocks take longer, and few texts need them.
                 let pack = |level| {

@@ -19,8 +19,15 @@ const AUTHENTICATE: i32 = -1;
 
 /// Reads the first message of a connection, and says whether it is that of a client. Some programs connect only to see who listens.
 pub async fn is_greeting(stream: &mut UnixStream) -> bool {
+    read_greeting(stream).await.is_some()
+}
+
+/// The same, but returns the size of the largest message that the client wants.
+pub async fn read_greeting(stream: &mut UnixStream) -> Option<usize> {
     let mut bytes = [0; REQUEST_SIZE];
-    stream.read_exact(&mut bytes).await.is_ok() && number(&bytes, 0) == AUTHENTICATE && number(&bytes, 8) == REQUEST_SIZE as i32
+    stream.read_exact(&mut bytes).await.ok()?;
+    let is_greeting = number(&bytes, 0) == AUTHENTICATE && number(&bytes, 8) == REQUEST_SIZE as i32;
+    is_greeting.then(|| usize::try_from(number(&bytes, 16)).unwrap_or(usize::MAX))
 }
 
 /// Tells a client that it has no right to send requests.

@@ -14,7 +14,7 @@ use std::os::unix::net::{SocketAddr, UnixListener};
 pub use channel::{Channel, Client};
 pub use farewell::say_farewell;
 pub use frame::{Form, Header, HeaderError, TooLarge, flag};
-pub use handshake::{is_greeting, refuse};
+pub use handshake::{is_greeting, read_greeting, refuse};
 pub use inbox::{Inbox, InboxError, Message};
 pub use shared_folder::{Grantee, remove_leftovers};
 
@@ -23,6 +23,14 @@ pub const FILE_SOCKETS: &str = "/etc/libqb/force-filesystem-sockets";
 
 /// Every Linux allows a message of this size (SVC-22).
 pub const USUAL_SIZE: usize = 200_000;
+
+/// The largest message that this machine's kernel lets a client send.
+#[must_use]
+pub fn sendable_size() -> usize {
+    let limit = std::fs::read_to_string("/proc/sys/net/core/wmem_max").ok().and_then(|text| text.trim().parse().ok());
+    // The kernel doubles the limit, and counts some overhead.
+    limit.unwrap_or(USUAL_SIZE).saturating_mul(2) / 10 * 9
+}
 
 /// Starts to listen for the clients of a service. The socket doesn't block.
 ///

@@ -13,25 +13,12 @@ use serde_json::json;
 use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_error, print_note, print_stdout};
 use super::super::super::{CommandError, language_errors, status};
+use super::super::change::{repeat_if_stale, words_of};
 use super::super::preview::{Refuses, check_texts};
 use super::super::{Daemon, selection};
-use super::document::Document;
+use super::document::{Base, Document};
 use super::{DeleteArgs, EditArgs, LoadArgs, LoadModeArg, ShowArgs};
 use crate::pasted::{ForeignText, is_xml};
-
-/// How often a change is made again if somebody else has changed the configuration at the same time.
-const MAX_TRIES: u32 = 20;
-
-/// Repeats a change of the newest configuration as long as others come first.
-fn repeat_if_stale(mut change: impl FnMut() -> Result<(), CommandError>) -> Result<(), CommandError> {
-    for _ in 1..MAX_TRIES {
-        match change() {
-            Err(error) if error.is_stale => {}
-            result => return result,
-        }
-    }
-    change()
-}
 
 impl DeleteArgs {
     pub(super) fn run(&self, daemon: &Daemon, document: &Document<'_>) -> Result<(), CommandError> {
@@ -100,7 +87,7 @@ pub(super) fn change<E: std::fmt::Display>(
         change(&mut cib).map_err(|error| CommandError::new(status::CANNOT_CREATE, error))?;
         document.check_agents(&before, &cib, edit)?;
         check_file(document, &before, &cib, edit.refuses())?;
-        document.save(&cib, version, edit, named)
+        document.save(&cib, &Base::of(&before, version, Vec::new()), edit, named)
     })
 }
 
@@ -204,7 +191,12 @@ pub(super) fn load_text(
             &cib,
             if mode == LoadMode::Add { edit.refuses() } else { Refuses::of_strict(edit.strict) },
         )?;
-        document.save(&cib, version, &EditArgs { change: edit.change.loading(text), ..*edit }, &[])
+        let base = match mode {
+            LoadMode::Add => Base::of(&before, version, Vec::new()),
+            LoadMode::Update => Base::of(&before, version, words_of(text)),
+            _ => Base::exactly(version),
+        };
+        document.save(&cib, &base, &EditArgs { change: edit.change.loading(text), ..*edit }, &[])
     })
 }
 

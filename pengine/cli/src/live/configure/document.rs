@@ -8,15 +8,15 @@ use pengine::cib::{EditableCib, write_xml};
 use pengine::crm_language::{WriteOptions, is_language, put_nodes_online, write};
 use pengine::simulate::{SessionOptions, simulate};
 use pengine::{AgentRecords, Cib};
-use pengine_control::{Change, CibChange, Version};
+use pengine_control::{Change, CibChange, Original, Version};
 use pengine_host::time_zone::with_assumed_zone;
 
 use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_note, print_stdout, write_chunks};
 use super::super::super::{CommandError, real_now, status};
-use super::super::change::Submission;
+use super::super::change::{Submission, original_of};
 use super::super::compat::stop_removed;
-use super::super::preview::{check_agents, check_change, print_findings};
+use super::super::preview::{check_agents, check_edit, print_findings};
 use super::super::{Daemon, end_last_line};
 use super::EditArgs;
 use crate::pasted::is_lone_configuration;
@@ -24,6 +24,34 @@ use crate::pasted::is_lone_configuration;
 pub(super) enum Document<'d> {
     File(&'d Path),
     Cluster(&'d Daemon),
+}
+
+/// The configuration that an edit was made from.
+pub(super) struct Base {
+    /// A file has none.
+    version: Option<Version>,
+    original: Option<Box<Original>>,
+}
+
+impl Base {
+    /// For an edit that can be applied to a later configuration, too. It replaces the elements with these ids as a whole.
+    pub fn of(before: &EditableCib, version: Option<Version>, replaced: Vec<String>) -> Self {
+        Self { version, original: version.and_then(|_| original_of(before, replaced)) }
+    }
+
+    /// For an edit that replaces everything.
+    pub fn exactly(version: Option<Version>) -> Self {
+        Self { version, original: None }
+    }
+
+    /// The change that replaces this configuration.
+    pub fn replacement(&self, cib: &EditableCib) -> Submission {
+        Submission::from(self.change_to(cib.to_xml())).made_from(self.original.clone())
+    }
+
+    fn change_to(&self, xml: String) -> Change {
+        Change::Cib(CibChange::Replace { xml, base: self.version })
+    }
 }
 
 impl<'d> Document<'d> {
@@ -60,7 +88,7 @@ impl<'d> Document<'d> {
     }
 
     /// Shows what the cluster would do after a change.
-    pub fn show_plan(&self, cib: &EditableCib, version: Option<Version>, edit: &EditArgs) -> Result<(), CommandError> {
+    pub fn show_plan(&self, cib: &EditableCib, base: &Base, edit: &EditArgs) -> Result<(), CommandError> {
         match self {
             Self::File(_) => {
                 let mut cib = cib.clone();
@@ -76,25 +104,18 @@ impl<'d> Document<'d> {
                 write_chunks(&session.output).map_err(|error| CommandError::new(status::CANNOT_WRITE, error))
             }
             Self::Cluster(daemon) => {
-                let change = replacement(cib, version);
-                check_change(daemon, &change, edit.refuses())?;
-                print_stdout(end_last_line(edit.change.plan(daemon, &change.into())?.plan)).map(|_| ())
+                check_edit(daemon, &base.change_to(cib.to_xml()), base.original.clone(), edit.refuses())?;
+                print_stdout(end_last_line(edit.change.plan(daemon, &base.replacement(cib))?.plan)).map(|_| ())
             }
         }
     }
 
-    /// Saves a changed CIB. Fails if somebody else has changed the cluster's since it was read. `named` are the resources that the
-    /// command names.
-    pub fn save(
-        &self,
-        cib: &EditableCib,
-        version: Option<Version>,
-        edit: &EditArgs,
-        named: &[String],
-    ) -> Result<(), CommandError> {
+    /// Saves a changed CIB. Fails if somebody else has changed the same things in the cluster's since it was read. `named` are the
+    /// resources that the command names.
+    pub fn save(&self, cib: &EditableCib, base: &Base, edit: &EditArgs, named: &[String]) -> Result<(), CommandError> {
         check_element(cib.root()).map_err(|problem| CommandError::new(status::UNUSABLE, problem))?;
         match self {
-            Self::File(_) if edit.change.is_dry_run() => self.show_plan(cib, version, edit),
+            Self::File(_) if edit.change.is_dry_run() => self.show_plan(cib, base, edit),
             Self::File(path) if Source::of(path).is_compressed() => {
                 let reason = format_args!("{} is compressed; decompress it, and edit the decompressed file", path.display());
                 Err(CommandError::new(status::CANNOT_CREATE, reason))
@@ -120,16 +141,17 @@ impl<'d> Document<'d> {
             }
             Self::Cluster(daemon) => {
                 let xml = cib.to_xml();
-                check_change(daemon, &Change::Cib(CibChange::Replace { xml: xml.clone(), base: version }), edit.refuses())?;
+                check_edit(daemon, &base.change_to(xml.clone()), base.original.clone(), edit.refuses())?;
                 let deadline = edit.change.deadline();
-                let base = if edit.change.is_forced() {
-                    version
+                let version = if edit.change.is_forced() {
+                    base.version
                 } else {
-                    stop_removed(daemon, &xml, version, (&edit.change, named), deadline)?
+                    stop_removed(daemon, &xml, base.version, (&edit.change, named), deadline)?
                 };
                 edit.change.make_until(
                     daemon,
-                    Submission::from(Change::Cib(CibChange::Replace { xml, base }))
+                    Submission::from(Change::Cib(CibChange::Replace { xml, base: version }))
+                        .made_from(base.original.clone())
                         .naming(named)
                         .restoring(!edit.change.is_forced()),
                     deadline,
@@ -144,9 +166,4 @@ fn last_comments(text: &str) -> String {
     let lines = text.lines().rev().filter(|line| !line.trim().is_empty());
     let comments: Vec<&str> = lines.take_while(|line| line.trim_start().starts_with('#')).collect();
     comments.iter().rev().flat_map(|line| [line, "\n"]).collect()
-}
-
-/// The change that replaces the configuration of this version.
-pub(super) fn replacement(cib: &EditableCib, version: Option<Version>) -> Change {
-    Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: version })
 }

@@ -14,7 +14,7 @@ use super::super::super::output::print_note;
 use super::super::super::question::ask;
 use super::super::super::{CommandError, language_errors, status};
 use super::EditArgs;
-use super::document::Document;
+use super::document::{Base, Document};
 
 /// What messages call the edited text.
 const TEXT: &str = "the text";
@@ -31,6 +31,7 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
     let failed = |error: io::Error| CommandError::new(status::CANNOT_CREATE, format_args!("the editor can't be used: {error}"));
     let unchanged = || CommandError::new(status::INCOMPLETE, "nothing was changed");
     let (cib, version) = document.read()?;
+    let base = Base::of(&cib, version, Vec::new());
     let ids_or_all = Some(ids).filter(|ids| !ids.is_empty());
     let before = write(&cib, &WriteOptions { ids: ids_or_all, ..WriteOptions::default() });
     if before.is_empty() && !ids.is_empty() {
@@ -56,10 +57,10 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
                 document.keep_records(&cib, &mut changed).notes().into_iter().for_each(print_note);
                 let result = remove_missing(&mut changed, ids, &text)
                     .and_then(|()| document.check_agents(&cib, &changed, args))
-                    .and_then(|()| document.show_plan(&changed, version, args))
+                    .and_then(|()| document.show_plan(&changed, &base, args))
                     .and_then(|()| {
                         let is_wanted = !args.change.is_dry_run() && ask_or(true, "Save this configuration?")?;
-                        if is_wanted { document.save(&changed, version, args, ids) } else { Err(unchanged()) }
+                        if is_wanted { document.save(&changed, &base, args, ids) } else { Err(unchanged()) }
                     });
                 return result.map_err(|error| {
                     let place =

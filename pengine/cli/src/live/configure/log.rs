@@ -17,7 +17,7 @@ use super::super::Daemon;
 use super::super::change::confirm;
 use super::super::table::{plain, table};
 use super::EditArgs;
-use super::document::Document;
+use super::document::{Base, Document};
 use crate::live::format_time;
 use crate::live::palette::Palette;
 use crate::output::wants_colour_on_stderr;
@@ -126,7 +126,7 @@ impl UndoArgs {
             );
             return Err(CommandError::new(exit_status::FAILED, reason));
         }
-        let undone = entry.undone(&present);
+        let (undone, base) = (entry.undone(&present), Base::of(&present, version, Vec::new()));
         print_stderr(&format!(
             "This reverts change {}, which {}:\n{}",
             entry.number,
@@ -134,10 +134,10 @@ impl UndoArgs {
             lines(&difference_hiding(&present, &undone, &AgentCatalog::new().secret_names([present.root(), undone.root()])))
         ));
         if !self.edit.change.is_dry_run() {
-            let plan = self.edit.change.plan(daemon, &super::document::replacement(&undone, version).into())?;
+            let plan = self.edit.change.plan(daemon, &base.replacement(&undone))?;
             print_stderr(&plan.text(Palette { coloured: wants_colour_on_stderr() }));
             confirm("Take it back?", self.yes)?;
         }
-        document.save(&undone, version, &self.edit, &[])
+        document.save(&undone, &base, &self.edit, &[])
     }
 }

@@ -4,6 +4,7 @@
 
 mod comparison;
 mod digests;
+mod records;
 mod remotes;
 mod rights;
 #[cfg(test)]
@@ -21,10 +22,11 @@ use super::calls::changes::state_changes_for;
 use super::calls::outcome::document_after;
 use super::configurator::{ConfigurationChange, draft};
 use super::context::Context;
-use super::{Ask, Call, Draft, Mode, StateChange};
+use super::{Ask, Call, Caller, Draft, Mode, StateChange};
 use crate::rejection::{Rejection, SEE_CONFIGURATION};
 use rights::{Rights, Table};
 
+pub(super) use records::check_draft as check_records_in_draft;
 pub(super) use remotes::check_draft as check_draft_of_remote;
 pub use rights::are_enabled;
 
@@ -35,6 +37,14 @@ pub struct Requester {
     pub user: String,
     /// The names of all their groups.
     pub groups: Vec<String>,
+}
+
+impl Requester {
+    /// Whether this user may do anything, whatever the lists say.
+    #[must_use]
+    pub fn is_unlimited(&self) -> bool {
+        matches!(self.user.as_str(), "root" | "hacluster")
+    }
 }
 
 impl fmt::Display for Requester {
@@ -64,6 +74,7 @@ pub(super) fn permit(context: &Context, call: &mut Call) -> Result<Permitted, Re
     if let Some(remote) = &call.by.remote {
         remotes::check_call(context, remote, call)?;
     }
+    records::check_call(call)?;
     let Some(requester) = call.by.limited.clone() else { return Ok(Permitted::Fully) };
     let Some(rights) = Rights::of(context.document.cib(), &requester)? else { return Ok(Permitted::Fully) };
     let changes = match &mut call.what {
@@ -78,6 +89,14 @@ pub(super) fn permit(context: &Context, call: &mut Call) -> Result<Permitted, Re
         }
     }
     check_call(context, &requester, &rights, call)
+}
+
+/// The part of the document that a caller may read. None if the lists don't limit the caller.
+pub(super) fn readable_part(context: &Context, by: &Caller) -> Result<Option<Cib>, Rejection> {
+    let cib = context.document.cib();
+    let Some(requester) = &by.limited else { return Ok(None) };
+    let Some(rights) = Rights::of(cib, requester)? else { return Ok(None) };
+    view::readable(cib, cib, &rights.table(cib)?).map(Some).ok_or_else(|| forbidden(requester, READ_ANYTHING))
 }
 
 fn add_hidden(context: &Context, rights: &Rights, change: &mut Change) {

@@ -10,9 +10,6 @@ use crate::core::ClusterOption;
 use crate::rejection::Rejection;
 use crate::xpath;
 
-/// Users that may do anything, whatever the lists say.
-const UNLIMITED_USERS: [&str; 2] = ["root", "hacluster"];
-
 /// What a user may do with an element. If several permissions are for the same element, the greatest right counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Right {
@@ -59,7 +56,7 @@ impl Rights {
 
     /// The rights of a user. None if the lists don't limit them.
     pub(super) fn of(cib: &Cib, requester: &Requester) -> Result<Option<Self>, Rejection> {
-        if UNLIMITED_USERS.contains(&requester.user.as_str()) || !are_enabled(cib) {
+        if requester.is_unlimited() || !are_enabled(cib) {
             return Ok(None);
         }
         let Some(lists) = cib.section("acls") else { return Ok(Some(Self(Vec::new()))) };

@@ -258,3 +258,77 @@ fn the_digests_of_unfencing_do_not_give_a_hidden_parameter_away() {
     let view = view::readable(&cib, &cib, &table).unwrap().to_xml();
     assert!(view.contains("web:Dummy:withheld,db:Dummy:5678,"), "{view}");
 }
+
+/// ATTR-15
+#[test]
+fn no_client_changes_the_records_of_the_cluster() {
+    let updates = |name: &str, value: Option<&str>| {
+        let (name, value, node) = (name.to_owned(), value.map(str::to_owned), "here".to_owned());
+        let of_lifetime = |lifetime| {
+            let change = NodeChange::Attribute { name: name.clone(), value: value.clone(), lifetime };
+            let change = Change::Node { node: node.clone(), change };
+            let (name, value) = (name.clone(), value.clone());
+            [
+                Ask::Change(Change::Several { changes: vec![change.clone()], base: None }),
+                Ask::Change(change),
+                Ask::Agent(AgentRequest::SetAttribute { name, value, node: None, lifetime, private: false, dampening: None }),
+            ]
+        };
+        [Lifetime::Reboot, Lifetime::Forever].into_iter().flat_map(of_lifetime).collect::<Vec<_>>()
+    };
+    let is_reserved = |what| matches!(ask("root", what), Answer::Refused(Rejection::OwnRecord(_)));
+    let records = ["incidents-ops", "failed-alert-ops", "#watchdog", "#watchdog-obstacle", "#failed-fencing", "#awaited-daemon"];
+    for name in records.into_iter().chain(["#connection-paused-on", ".watchdog", ":failed-fencing"]) {
+        assert!(updates(name, Some("1")).into_iter().chain(updates(name, None)).all(is_reserved), "{name}");
+    }
+    assert!(updates("configuration-set-aside", Some("file")).into_iter().all(is_reserved));
+    for (name, value) in [("configuration-set-aside", None), ("#health-disk", Some("red")), ("watchdog", Some("1"))] {
+        assert!(!updates(name, value).into_iter().any(is_reserved), "{name}");
+    }
+    let pair = r##"<instance_attributes id="a"><nvpair id="b" name="#watchdog-obstacle" value="x"/></instance_attributes>"##;
+    let xml = format!(r#"<create parent="1">{pair}</create>"#);
+    assert!(is_reserved(Ask::Change(Change::Cib(CibChange::Patch { xml, base: None }))));
+}
+
+/// NODE-64: edits that wait for an earlier one, and an edit that arrives after it, are made without the parts that their user can't see.
+#[test]
+fn overtaken_edits_are_applied_to_the_present_configuration() {
+    let settings =
+        Settings { node: "here".to_owned(), node_id: "1".to_owned(), node_limit: 1, run_id: "r".to_owned(), has_cluster: false };
+    let now = Now { monotonic_ms: 0, epoch_s: 1_700_000_000 };
+    let mut core = Core::new(settings, &Cib::parse(CIB).unwrap(), now).unwrap();
+    let react = |core: &mut Core, mut events: std::collections::VecDeque<CoreInput>| {
+        let mut answers = Vec::new();
+        while let Some(event) = events.pop_front() {
+            for effect in core.react(now, event) {
+                match effect {
+                    CoreOutput::Save { version, .. } => events.push_back(CoreInput::Saved(version, Ok(()))),
+                    CoreOutput::Answer(_, answer) => answers.push(answer.refusal()),
+                    _ => {}
+                }
+            }
+        }
+        answers
+    };
+    let members = vec![Member { name: "here".to_owned(), id: "1".to_owned() }];
+    react(&mut core, [CoreInput::MembershipChanged(Membership { members, quorum: true })].into());
+    let by = Caller { limited: Some(requester("carol")), ..Caller::default() };
+    let (view, base) = (readable_part(&core.context, &by).unwrap().unwrap(), Some(core.document().version()));
+    let edit = |new: &str| {
+        let xml = view.to_xml().replace("<constraints/>", &format!("<constraints>{new}</constraints>"));
+        let mut call = Call { by: by.clone(), ..Call::of(Ask::Change(Change::Cib(CibChange::Replace { xml, base }))) };
+        call.terms.original = pengine_control::Original::new(crate::core::change::configuration_element(&view), Vec::new());
+        CoreInput::Call(Address::of(RequestId(7)), Box::new(call))
+    };
+    let place = |id: &str| edit(&format!(r#"<rsc_location id="{id}" rsc="web" node="here" score="1"/>"#));
+    assert_eq!(react(&mut core, ["a", "b", "c"].map(place).into()), [None, None, None]);
+    assert_eq!(react(&mut core, [place("d")].into()), [None]);
+    let refused = react(&mut core, [place("a"), edit(r#"<rsc_order id="e" first="web" then="db"/>"#)].into());
+    assert!(
+        matches!(refused[..], [Some(Rejection::General(Refusal::Stale { .. })), Some(Rejection::Forbidden { .. })]),
+        "{refused:?}"
+    );
+    let constraints = core.document().cib().section("constraints").unwrap().children().filter_map(ElementRef::id);
+    assert_eq!(constraints.collect::<Vec<_>>(), ["a", "b", "c", "d"]);
+    assert!(core.document().configuration().contains("hush"));
+}

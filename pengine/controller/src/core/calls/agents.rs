@@ -11,6 +11,7 @@ use regex_lite::Regex;
 
 use super::Next;
 use crate::core::attributes::{INFINITY, attribute_names, new_value, newest_attribute, update_attribute};
+use crate::core::change::records::is_own_record;
 use crate::core::change::{Editor, set_option, set_permanent_attribute};
 use crate::core::configurator::ConfigurationChange;
 use crate::core::context::Context;
@@ -93,7 +94,7 @@ pub(in crate::core) fn matching_attributes(
             sets.flat_map(ElementRef::children).filter_map(|pair| pair.attr("name")).collect()
         }
     };
-    Ok(names.into_iter().filter(|name| pattern.is_match(name)).map(str::to_owned).collect())
+    Ok(names.into_iter().filter(|name| pattern.is_match(name) && !is_own_record(name)).map(str::to_owned).collect())
 }
 
 /// Makes a change of the configuration that an agent requested.

@@ -9,6 +9,7 @@ mod former_primaries;
 pub(super) mod local_copy;
 pub(super) mod offline;
 pub(super) mod outcome;
+mod overtaken;
 mod removal;
 mod restart;
 mod stuck_move;
@@ -36,7 +37,8 @@ enum Next {
 }
 
 /// Answers a call, now or when it is carried out.
-pub(super) fn answer(core: &mut Core, address: Address, call: Call) {
+pub(super) fn answer(core: &mut Core, address: Address, mut call: Call) {
+    overtaken::catch_up(&core.context, &mut call);
     match removal::rehearse(core, &call) {
         Ok(()) => answer_unrehearsed(core, address, call),
         Err(refusal) => core.context.reply_to(Some(address), Answer::Refused(refusal)),

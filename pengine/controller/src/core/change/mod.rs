@@ -8,6 +8,8 @@ mod node;
 mod option;
 mod patch;
 mod promotion;
+mod rebase;
+pub mod records;
 mod resource;
 mod sections;
 
@@ -27,6 +29,7 @@ pub(super) use node::refuse_bundle_maintenance;
 pub use node::set_permanent_attribute;
 pub use option::set_option;
 pub use patch::{SECTIONS, modify as merge};
+pub(super) use rebase::{configuration_element, is_overtaken, rebased};
 pub use resource::{Forget, primitives_below};
 pub(super) use resource::{is_promotable, stop_primitives};
 

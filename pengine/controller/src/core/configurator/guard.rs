@@ -10,6 +10,7 @@ use pengine_control::{AgentRequest, Change, CibChange, NodeChange};
 use serde::{Deserialize, Serialize};
 
 use super::{ConfigurationChange, PendingChange};
+use crate::core::acl::check_records_in_draft;
 use crate::core::context::Context;
 use crate::core::{Draft, acls_are_enabled};
 use crate::rejection::Rejection;
@@ -96,6 +97,7 @@ fn pair_names(cib: &Cib) -> impl Iterator<Item = &str> {
 }
 
 pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: &Draft) -> Result<(), Rejection> {
+    check_records_in_draft(context.document.cib(), &draft.cib)?;
     let checks = pending.terms.checks;
     if checks != Checks::Nothing {
         check_new_names(context.document.cib(), &draft.cib)?;

@@ -84,6 +84,17 @@ impl PendingChange {
         }
     }
 
+    /// Makes an edit apply to the present configuration, if others have been saved while it waited.
+    fn catch_up(&mut self, context: &Context) {
+        let version = context.document.version();
+        if let (Some(original), ConfigurationChange::Command(edit)) = (self.terms.original.take(), &mut self.change)
+            && change::is_overtaken(edit, version)
+            && let Some(newer) = change::rebased(edit, &original, context.document.cib(), version)
+        {
+            *edit = newer;
+        }
+    }
+
     fn reply(&self, context: &mut Context, result: Result<Version, Rejection>) {
         context.reply_to(self.address, self.answer(result));
     }
@@ -267,7 +278,8 @@ impl Configurator {
     }
 
     fn save_next(&mut self, context: &mut Context) {
-        while let Some(pending) = self.take_next() {
+        while let Some(mut pending) = self.take_next() {
+            pending.catch_up(context);
             let check = |draft: Draft| {
                 if let Some(requester) = &pending.by.limited {
                     check_draft(context, requester, &draft)?;

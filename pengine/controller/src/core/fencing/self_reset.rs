@@ -15,14 +15,12 @@ use super::procedure::{Activity, Fencing};
 use super::reset_times::{ShortMessageWait, after_last_contact_ms, after_report_ms};
 use super::steps::{command_step, fencing_timeout_ms};
 use super::{Fencer, fence_setup};
+use crate::core::change::records::WATCHDOG;
 use crate::core::context::Context;
 use crate::core::shared::{Deadline, FencingChange, SharedChange};
 use crate::core::status_change::node_states;
 use crate::core::{Agent, AgentCall, AgentClass, CallId, Document, StateChange};
 use crate::rejection::Rejection;
-
-/// The attribute that keeps after how many milliseconds a node's watchdog resets it.
-const ATTRIBUTE: &str = "#watchdog";
 
 /// Whether a node may be fenced by its watchdog.
 fn is_covered(cib: &Cib, epoch_s: i64, node: &str) -> bool {
@@ -53,7 +51,7 @@ fn watchdog_timeouts(document: &Document) -> BTreeMap<String, u64> {
     let states = node_states(document.cib());
     let timeout = |state: pengine::cib::ElementRef<'_>| {
         let mut attributes = state.children_named("transient_attributes").flat_map(|at| at.descendants());
-        let timeout = attributes.find(|at| at.attr("name") == Some(ATTRIBUTE))?.attr("value")?;
+        let timeout = attributes.find(|at| at.attr("name") == Some(WATCHDOG))?.attr("value")?;
         Some((state.attr("uname")?.to_owned(), timeout.parse().ok()?))
     };
     states.filter_map(timeout).collect()
@@ -89,7 +87,7 @@ pub(in crate::core) fn change_membership(context: &mut Context, change: StateCha
     let changes: BTreeMap<String, Option<u64>> = changes.map(|node| (node.clone(), is_wanted(node).copied())).collect();
     for (node, timeout) in changes {
         let value = timeout.map(|ms| ms.to_string());
-        context.change_state(StateChange::Attribute { node, name: ATTRIBUTE.to_owned(), value });
+        context.change_state(StateChange::Attribute { node, name: WATCHDOG.to_owned(), value });
     }
 }
 

@@ -9,6 +9,7 @@ use pengine_control::{FailedFencing, ProblemKind, TransitionState};
 
 use super::Overview;
 use crate::core::attributes::newest_attribute;
+use crate::core::change::records::FAILED_ALERT;
 use crate::core::fencing::self_reset::{short_message_waits, useless_watchdogs};
 use crate::core::known_nodes::configured_nodes;
 use crate::core::members::changes::is_pending;
@@ -17,8 +18,6 @@ use crate::core::status_change::node_states;
 use crate::core::{Caller, ClusterOption, acls_are_enabled, obstacles, unsupported};
 use crate::verdict::{Absence, Issue, IssueKind, Level, Reading, Remedy, TERMINATE, Verdict};
 
-/// How the name of a private node attribute begins that says why an alert has failed there. The alert's id follows.
-pub const FAILED_ALERT: &str = "failed-alert-";
 /// For how long a fencing is recent, in seconds.
 const RECENT_S: i64 = 24 * 3600;
 

@@ -5,15 +5,13 @@
 
 use super::state::{RemoteChange, RemoteState};
 use crate::core::StateChange;
+use crate::core::change::records::PAUSED_CONNECTION;
 use crate::core::context::Context;
-
-/// The transient attribute of such a guest. It names its last host.
-const PAUSED: &str = "#connection-paused-on";
 
 /// Notes the node that has paused the connection of a guest, or that it is no longer paused.
 pub(super) fn set_paused(context: &mut Context, node: &str, host: Option<&str>) {
-    if host != context.document.attributes(node).get(PAUSED).map(String::as_str) {
-        let (node, name, value) = (node.to_owned(), PAUSED.to_owned(), host.map(str::to_owned));
+    if host != context.document.attributes(node).get(PAUSED_CONNECTION).map(String::as_str) {
+        let (node, name, value) = (node.to_owned(), PAUSED_CONNECTION.to_owned(), host.map(str::to_owned));
         context.change_state(StateChange::Attribute { node, name, value });
     }
 }
@@ -22,7 +20,7 @@ pub(super) fn set_paused(context: &mut Context, node: &str, host: Option<&str>) 
 pub(in crate::core) fn reconnect_paused_guests(context: &mut Context) {
     let paused = RemoteState::all(context.document.cib()).filter(|guest| !guest.is_up()).filter_map(|guest| {
         let (launcher, run) = (guest.launcher()?.to_owned(), guest.run().map(str::to_owned));
-        Some((guest.name().to_owned(), context.document.attributes(guest.name()).remove(PAUSED)?, launcher, run))
+        Some((guest.name().to_owned(), context.document.attributes(guest.name()).remove(PAUSED_CONNECTION)?, launcher, run))
     });
     for (node, host, launcher, run) in paused.collect::<Vec<_>>() {
         let is_under_way = context.commands.operations().any(|open| open.resource == node || open.resource == launcher);

@@ -8,8 +8,10 @@ use pengine_control::Dampening;
 use super::sender::Sender;
 use crate::core::base_name;
 use crate::core::change::is_promotable;
+use crate::core::change::records::{begins_like, is_own_record};
 use crate::core::known_nodes::configured_nodes;
 use crate::rejection::{Denial, MAX_DELAY_S, PUNCTUATION, require};
+use crate::verdict::SET_ASIDE;
 
 /// The attributes with which the cluster controls a node.
 const SWITCHES: [&str; 7] =
@@ -101,10 +103,12 @@ pub(super) fn check_utilization(name: &str, value: Option<&str>) -> Result<(), D
     require(is_plain_name(name) && value.is_none_or(|value| value.parse::<u32>().is_ok()), Denial::Utilization)
 }
 
-/// Whether an attribute says what a node is, or how it is fenced and unfenced. A node must not choose that for itself.
+/// Whether an attribute says what a node is or how it is fenced and unfenced, or is a record of the cluster.
 fn is_reserved(sender: &Sender<'_>, name: &str) -> bool {
     let mut levels = sender.context.document.cib().section("fencing-topology").into_iter().flat_map(ElementRef::children);
-    (name.starts_with('#') && !name.starts_with(HEALTH))
+    (begins_like(name, "#") && !name.starts_with(HEALTH))
+        || is_own_record(name)
+        || name == SET_ASIDE
         || name.starts_with(OF_THE_DAEMON)
         || levels.any(|level| level.attr("target-attribute") == Some(name))
 }

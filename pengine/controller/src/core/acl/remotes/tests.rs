@@ -213,7 +213,18 @@ fn attributes_that_others_depend_on_are_refused() {
         let hidden = |private, delay_s| update(Some("r1"), name, "1", Lifetime::Reboot, private, delay_s);
         cluster.refuses("r1", [hidden(true, None), hidden(false, Some(3600))]);
     }
-    for name in ["#kind", "#node-unfenced", "#digests-all", "pengine-former-remotes", "pengine-to-be-removed", "room"] {
+    for name in [
+        "#kind",
+        "#node-unfenced",
+        "#digests-all",
+        "pengine-former-remotes",
+        "pengine-to-be-removed",
+        "room",
+        ".node-unfenced",
+        "incidents-ops",
+        "failed-alert-ops",
+        "configuration-set-aside",
+    ] {
         cluster.refuses("r1", [set("r1", name, "1"), set("n1", name, "1")].concat());
     }
     cluster.refuses("r1", set("nobody", "mark", "1"));
