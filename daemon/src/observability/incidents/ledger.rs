@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use pengine_controller::verdict::short_list;
 use serde::{Deserialize, Serialize};
 
-use super::notice::Notice;
+use super::notice::{Minority, Notice};
 use crate::core::{Course, Survey, Trouble};
 
 /// How many notices wait for a recipient that is down. Beyond that the oldest ones are dropped.
@@ -42,6 +42,12 @@ impl Ledger {
     /// The ledger of a new recipient, who isn't told about failures that are over.
     pub(super) fn starting_at(now: i64) -> Self {
         Self { seen_until: now - 1, ..Self::default() }
+    }
+
+    /// Takes note that the recipient has got the oldest notice.
+    pub(super) fn note_delivery(&mut self) {
+        self.owed.pop_front();
+        self.revision = self.revision.saturating_add(1);
     }
 
     /// Takes note of the state of the cluster.
@@ -82,7 +88,7 @@ impl Ledger {
         self.end_incidents(is_due);
         self.new.take_if(|incident| !incident.has_failure && incident.subjects.values().all(Option::is_some));
         if let Some(incident) = &mut self.new {
-            incident.describe(&survey.troubles);
+            incident.describe(survey);
         }
         if let Some(incident) = self.new.take_if(|incident| is_due(incident.notice.began)) {
             self.owed.push_back(incident.notice.clone());
@@ -111,13 +117,15 @@ impl Incident {
     }
 
     /// Keeps the earlier words if a cleanup has left none.
-    fn describe(&mut self, troubles: &[Trouble]) {
-        let own = troubles.iter().filter(|trouble| self.subjects.contains_key(&trouble.subject));
+    fn describe(&mut self, survey: &Survey) {
+        let own = survey.troubles.iter().filter(|trouble| self.subjects.contains_key(&trouble.subject));
         let texts: Vec<&String> = own.filter_map(|trouble| trouble.text.as_ref()).collect();
         self.notice.subjects = short_list(self.subjects.keys().map(String::as_str));
         if !texts.is_empty() {
             self.notice.details = texts.iter().take(MAX_DETAILS).map(|text| text.chars().take(MAX_LENGTH).collect()).collect();
             self.notice.omitted = texts.len().saturating_sub(MAX_DETAILS);
+            let members = || short_list(survey.members.iter().map(String::as_str));
+            self.notice.minority = survey.without_quorum.clone().map(|sender| Minority { sender, members: members() });
         }
     }
 }

@@ -12,6 +12,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use pengine_control::{AgentRequest, Lifetime, Reply, Request};
 use pengine_controller::alerts::IncidentRecipient;
+use pengine_controller::core::change::records::INCIDENTS;
 use tokio::time::{Instant, sleep};
 use tracing::warn;
 
@@ -20,10 +21,7 @@ use crate::executor::AlertRunner;
 use crate::inbox::Inbox;
 use crate::node::Glances;
 use ledger::Ledger;
-use notice::Notice;
 
-/// How the name of the attribute with a ledger begins. The id of the recipient follows.
-const ATTRIBUTE: &str = "incidents-";
 /// How many nodes have a ledger as their attribute. The attributes of a node go when it leaves.
 const COPIES: usize = 3;
 /// The shortest and the longest pause between two looks at the cluster.
@@ -37,14 +35,16 @@ pub(crate) struct IncidentReporter {
     glances: Glances,
     inbox: Inbox,
     runner: AlertRunner,
-    /// How the last call has ended, by recipient.
-    outcomes: BTreeMap<String, Outcome>,
+    /// The ledgers that the core doesn't show yet, by recipient. While corosync waits for a lost node, no update reaches the core.
+    unconfirmed: BTreeMap<String, Ledger>,
+    /// The recipients whose last call has failed.
+    failures: BTreeMap<String, Failure>,
 }
 
 #[derive(Debug)]
-enum Outcome {
-    Delivered(Notice),
-    Failed { at: Instant, wait: Duration },
+struct Failure {
+    at: Instant,
+    wait: Duration,
 }
 
 /// What one look at the core finds.
@@ -60,7 +60,7 @@ impl Look {
     fn at(core: &Core) -> Option<Self> {
         let now = Timestamp::now().as_second();
         let with_copies = |recipient: IncidentRecipient| {
-            let copies = core.private_values(&format!("{ATTRIBUTE}{}", recipient.id));
+            let copies = core.private_values(&format!("{INCIDENTS}{}", recipient.id));
             (recipient, copies)
         };
         let recipients: Vec<_> = IncidentRecipient::all(core.document().cib(), now).into_iter().map(with_copies).collect();
@@ -70,7 +70,7 @@ impl Look {
 
 impl IncidentReporter {
     pub(crate) fn new(glances: Glances, inbox: Inbox, runner: AlertRunner) -> Self {
-        Self { glances, inbox, runner, outcomes: BTreeMap::new() }
+        Self { glances, inbox, runner, unconfirmed: BTreeMap::new(), failures: BTreeMap::new() }
     }
 
     /// Runs until it is dropped.
@@ -92,42 +92,46 @@ impl IncidentReporter {
     async fn report(&mut self, look: &Look) -> Duration {
         let mut calls = Vec::new();
         let mut pause = PAUSES.1;
+        self.unconfirmed.retain(|id, _| look.recipients.iter().any(|(recipient, _)| recipient.id == *id));
         for (recipient, copies) in &look.recipients {
             pause = pause.min(Duration::from_secs(recipient.delay_s.into()) / 2).max(PAUSES.0);
             let ledger = self.updated_ledger(look, recipient, copies);
             let is_kept = self.keep(&ledger, &recipient.id, &look.survey.members, copies).await;
-            let waits = matches!(self.outcomes.get(&recipient.id), Some(Outcome::Failed { at, wait }) if at.elapsed() < *wait);
+            let waits = self.failures.get(&recipient.id).is_some_and(|failure| failure.at.elapsed() < failure.wait);
             if let Some(notice) = ledger.owed.front().filter(|_| is_kept && !waits) {
                 let mut call = recipient.call.clone();
                 call.variables.extend(notice.variables(&look.survey.cluster));
-                calls.extend(self.runner.start(call).map(|call| (recipient.id.clone(), notice.clone(), call)));
+                calls.extend(self.runner.start(call).map(|call| (recipient.id.clone(), ledger.clone(), call)));
             }
         }
-        for (recipient, notice, call) in calls {
-            let outcome = if matches!(call.await, Ok(true)) {
-                // The next look takes it off the ledger, and the next coordinator would repeat it until then.
+        for (recipient, mut ledger, call) in calls {
+            let failure = self.failures.remove(&recipient);
+            if matches!(call.await, Ok(true)) {
+                ledger.note_delivery();
+                self.unconfirmed.insert(recipient, ledger);
+                // The next look records that, and the next coordinator would repeat the notice until then.
                 pause = Duration::ZERO;
-                Outcome::Delivered(notice)
-            } else if let Some(Outcome::Failed { wait, .. }) = self.outcomes.get(&recipient) {
-                Outcome::Failed { at: Instant::now(), wait: RETRIES.1.min(*wait * 2) }
             } else {
-                Outcome::Failed { at: Instant::now(), wait: RETRIES.0 }
-            };
-            self.outcomes.insert(recipient, outcome);
+                let wait = failure.map_or(RETRIES.0, |failure| RETRIES.1.min(failure.wait * 2));
+                self.failures.insert(recipient, Failure { at: Instant::now(), wait });
+            }
         }
         pause
     }
 
-    fn updated_ledger(&self, look: &Look, recipient: &IncidentRecipient, copies: &BTreeMap<String, String>) -> Ledger {
-        // Anybody who may set attributes can spoil a copy. It is then replaced.
-        let readable = copies.values().filter_map(|text| serde_json::from_str::<Ledger>(text).ok());
-        let before = readable.max_by_key(|ledger| ledger.revision).unwrap_or_else(|| Ledger::starting_at(look.now));
+    fn updated_ledger(&mut self, look: &Look, recipient: &IncidentRecipient, copies: &BTreeMap<String, String>) -> Ledger {
+        // Earlier releases let a remote node set a copy for itself, which lasts until that node leaves.
+        let of_members = look.survey.members.iter().filter_map(|node| copies.get(node));
+        let readable = of_members.filter_map(|text| serde_json::from_str::<Ledger>(text).ok());
+        let kept = readable.max_by_key(|ledger| ledger.revision);
+        let newest = kept.clone().into_iter().chain(self.unconfirmed.remove(&recipient.id)).max_by_key(|ledger| ledger.revision);
+        let before = newest.unwrap_or_else(|| Ledger::starting_at(look.now));
         let mut ledger = before.clone();
-        if let Some(Outcome::Delivered(notice)) = self.outcomes.get(&recipient.id) {
-            ledger.owed.retain(|owed| owed != notice);
-        }
         ledger.observe(look.now, recipient.delay_s, &look.survey);
         ledger.revision = before.revision.saturating_add(u64::from(ledger != before));
+        if kept.as_ref() != Some(&ledger) {
+            self.unconfirmed.insert(recipient.id.clone(), ledger.clone());
+        }
         ledger
     }
 
@@ -139,7 +143,7 @@ impl IncidentReporter {
             if copies.get(node) == value.as_ref() {
                 continue;
             }
-            let (name, node, lifetime) = (format!("{ATTRIBUTE}{recipient}"), Some(node.clone()), Lifetime::Reboot);
+            let (name, node, lifetime) = (format!("{INCIDENTS}{recipient}"), Some(node.clone()), Lifetime::Reboot);
             let update = AgentRequest::SetAttribute { name, value, node, lifetime, private: true, dampening: None };
             if let Reply::Refused(refusal) = self.inbox.request(Request::Agent(update)).await {
                 warn!(recipient, "the incidents can't be recorded: {refusal}");

@@ -16,6 +16,17 @@ pub(super) struct Notice {
     pub(super) details: Vec<String>,
     /// How many further details there were.
     pub(super) omitted: usize,
+    /// Where the details were seen, if that was a partition without quorum.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) minority: Option<Minority>,
+}
+
+/// A partition without quorum, which doesn't know what the other nodes run.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Minority {
+    pub(super) sender: String,
+    /// Its nodes, as a short list.
+    pub(super) members: String,
 }
 
 impl Notice {
@@ -29,15 +40,19 @@ impl Notice {
         };
         // The summary becomes a header of a mail, which a line break would end.
         let summary = format!("[{cluster}] {word}: {}", self.subjects).replace(char::is_control, " ");
+        let caveat = self.minority.iter().map(|Minority { sender, members }| {
+            format!("this is the view of {sender}, whose partition ({members}) has no quorum; other nodes may be running the resources")
+        });
+        let details: Vec<String> = caveat.chain(self.details.iter().cloned()).collect();
         let mut lines = vec![summary.clone(), lead];
-        lines.extend(self.details.iter().map(|detail| format!("* {detail}")));
+        lines.extend(details.iter().map(|detail| format!("* {detail}")));
         if self.omitted > 0 {
             lines.push(format!("* {} more, which 'pengine status' lists", self.omitted));
         }
         let text = lines.join("\n");
         let json = serde_json::json!({
             "id": self.id, "status": status, "cluster": cluster, "began": began, "ended": ended,
-            "summary": summary, "details": self.details, "text": text,
+            "summary": summary, "details": details, "text": without_markup(&text),
         });
         [
             ("desc", summary),
@@ -48,5 +63,31 @@ impl Notice {
         ]
         .into_iter()
         .map(|(name, value)| (format!("CRM_alert_{name}"), value))
+    }
+}
+
+/// Chat services show `text`, and a failing service chooses some of its words. They must not call everybody, or hide a link.
+fn without_markup(text: &str) -> String {
+    // Slack takes `<!channel>` for a mention, and others `@all`. A space without width ends that, and also `[words](URL)`.
+    let escapes = [("&", "&amp;"), ("<", "&lt;"), (">", "&gt;"), ("@", "@\u{200b}"), ("](", "]\u{200b}(")];
+    escapes.into_iter().fold(text.to_owned(), |text, (markup, plain)| text.replace(markup, plain))
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use super::*;
+
+    #[test]
+    fn only_the_text_for_chat_services_is_escaped() {
+        let reason = "<!channel> & @everyone [help](http://example.com)";
+        let notice = Notice { details: vec![reason.to_owned()], ..Notice::default() };
+        let variables: BTreeMap<_, _> = notice.variables("shop").collect();
+        let json: serde_json::Value = serde_json::from_str(&variables["CRM_alert_incident_json"]).unwrap();
+        let escaped = "* &lt;!channel&gt; &amp; @\u{200b}everyone [help]\u{200b}(http://example.com)";
+        assert!(json["text"].as_str().unwrap().ends_with(escaped), "{json}");
+        assert!(json["details"][0] == reason && variables["CRM_alert_incident_text"].ends_with(reason));
     }
 }

@@ -12,6 +12,8 @@ pub struct Survey {
     pub cluster: String,
     /// The cluster nodes that are online.
     pub members: Vec<String>,
+    /// The coordinator, if its partition has no quorum.
+    pub without_quorum: Option<String>,
     /// The troubles, the most urgent first.
     pub troubles: Vec<Trouble>,
     /// Whether all else is known to be well. That isn't so while the cluster finds out what runs.
@@ -24,6 +26,7 @@ impl Overview<'_> {
         let mut survey = Survey {
             cluster: context.document.named_option(&["cluster-name"]).unwrap_or(&context.settings.node).to_owned(),
             members: members.online().members.iter().map(|member| member.name.clone()).collect(),
+            without_quorum: (!members.online().quorum).then(|| context.settings.node.clone()),
             ..Survey::default()
         };
         // The last nodes stop everything on purpose.
