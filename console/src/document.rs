@@ -55,15 +55,29 @@ pub(crate) async fn bring_up_to_date(app: &App, session: &Session) -> Result<(St
         let basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner);
         (basket.revision(), basket.drafts().to_vec())
     };
+    if renew(app, &session.user, &mut drafts, &present, version).await? {
+        session.basket.lock().unwrap_or_else(PoisonError::into_inner).update(revision, drafts);
+    }
+    Ok((present, version))
+}
+
+/// The same for some drafts and the present CIB. Returns whether any of them was out of date.
+pub(crate) async fn renew(
+    app: &App,
+    user: &User,
+    drafts: &mut [Draft],
+    present: &str,
+    version: Version,
+) -> Result<bool, Problem> {
     let is_present = |at: Version| (at.admin_epoch, at.epoch) == (version.admin_epoch, version.epoch);
     let is_old = |edited: &Edited| !edited.version.is_some_and(is_present);
     if !drafts.iter().filter_map(|draft| draft.edited.as_ref()).any(is_old) {
-        return Ok((present, version));
+        return Ok(false);
     }
     let mut before: Vec<Change> = Vec::new();
-    for draft in &mut drafts {
+    for draft in drafts {
         if let (Some(edited), Change::Cib(CibChange::Replace { xml, .. })) = (&mut draft.edited, &mut draft.change) {
-            let text = if before.is_empty() { present.clone() } else { outcome(app, &session.user, before.clone()).await? };
+            let text = if before.is_empty() { present.to_owned() } else { outcome(app, user, before.clone()).await? };
             let mut merged = editable(&text)?;
             let begun = editable(&edited.before)?;
             let gone = &resources(&begun) - &resources(&merged);
@@ -88,8 +102,7 @@ pub(crate) async fn bring_up_to_date(app: &App, session: &Session) -> Result<(St
         }
         before.push(draft.change.clone());
     }
-    session.basket.lock().unwrap_or_else(PoisonError::into_inner).update(revision, drafts);
-    Ok((present, version))
+    Ok(true)
 }
 
 /// The names of the settings and elements that have changed from `begun` to `present`, and lose that change in `merged`.

@@ -1,5 +1,6 @@
 //! The page with the collected changes and their plan.
 
+use std::collections::VecDeque;
 use std::sync::{Arc, PoisonError};
 
 use axum::Router;
@@ -17,12 +18,15 @@ use crate::access::{Posted, Visitor, WithToken};
 use crate::agents;
 use crate::app::{App, Shared};
 use crate::cluster::in_background;
-use crate::document::{bring_up_to_date, outcome};
+use crate::document::{bring_up_to_date, outcome, renew};
 use crate::layout::{page, token_field};
 use crate::links::{CHANGES, EDIT};
 use crate::problem::Problem;
 use crate::session::{Draft, Rights, Secret, Session};
 use crate::wish::Wish;
+
+/// How often the plan is checked again if somebody else changes the configuration at the very moment of applying.
+const MOST_ATTEMPTS: u32 = 10;
 
 pub(crate) fn routes() -> Router<Shared> {
     Router::new()
@@ -161,12 +165,9 @@ async fn apply_all(State(app): State<Shared>, Posted(session, form): Posted<Appl
         basket().put_back(drafts);
         return Ok(content(&app, &session, Some(&notice)).await?.into_response());
     }
-    let problem = match is_outdated(&app, &session, drafts.make_contiguous(), version, form.plan).await {
-        Ok(true) => None,
-        Ok(false) => match apply(&app, &session, &mut drafts, version).await {
-            Ok(()) => return Ok(Redirect::to("/").into_response()),
-            Err(problem) => Some(problem),
-        },
+    let problem = match apply_if_unchanged(&app, &session, &mut drafts, version, form.plan).await {
+        Ok(true) => return Ok(Redirect::to("/").into_response()),
+        Ok(false) => None,
         Err(problem) => Some(problem),
     };
     basket().put_back(drafts);
@@ -183,22 +184,36 @@ async fn apply_all(State(app): State<Shared>, Posted(session, form): Posted<Appl
     Ok(content(&app, &session, Some(notice)).await?.into_response())
 }
 
-/// Whether something else would happen than the user has seen, because the cluster has changed.
-async fn is_outdated(
+/// Makes the changes, unless something else would happen than the user has seen. Changes of others that leave the plan as it is don't
+/// count. Returns whether the changes are made.
+async fn apply_if_unchanged(
     app: &App,
     session: &Arc<Session>,
-    drafts: &[Draft],
+    drafts: &mut VecDeque<Draft>,
     seen: Version,
     fingerprint: u64,
 ) -> Result<bool, Problem> {
-    let (document, present) = app.cluster.document(&session.user).await?;
-    let has_new_configuration = (present.admin_epoch, present.epoch) != (seen.admin_epoch, seen.epoch);
-    // The daemon refuses to change a configuration that is newer than the plan.
-    let is_refused = has_new_configuration && drafts.first().is_some_and(|draft| !draft.change.is_of_state());
-    if present == seen || is_refused {
-        return Ok(false);
+    let (count, mut attempts) = (drafts.len(), 1..MOST_ATTEMPTS);
+    loop {
+        let (document, present) = app.cluster.document(&session.user).await?;
+        if present != seen {
+            // After a failure, the page with the new plan says what is wrong.
+            let is_renewed = renew(app, &session.user, drafts.make_contiguous(), &document, present).await.is_ok();
+            let is_same = match preview(app, session, drafts.make_contiguous(), (document, present)).await {
+                Ok(preview) => preview.fingerprint == fingerprint,
+                // Without a plan, only the same configuration is safe. The daemon says what is wrong with the change.
+                Err(_) => (present.admin_epoch, present.epoch) == (seen.admin_epoch, seen.epoch),
+            };
+            if !(is_renewed && is_same) {
+                return Ok(false);
+            }
+        }
+        match apply(app, session, drafts, present).await {
+            Err(Problem::Daemon(ClientError::Refused(Refusal::Stale { .. })))
+                if drafts.len() == count && attempts.next().is_some() => {}
+            result => return result.map(|()| true),
+        }
     }
-    Ok(preview(app, session, drafts, (document, present)).await.is_ok_and(|preview| preview.fingerprint != fingerprint))
 }
 
 async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Markup, Problem> {

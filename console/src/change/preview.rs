@@ -1,5 +1,6 @@
 //! The plan of the collected changes, with all that the user has to know about them. Nothing is changed.
 
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::sync::Arc;
 
 use maud::{Markup, html};
@@ -30,7 +31,7 @@ pub(super) struct Preview {
     pub(super) markup: Markup,
     /// The version that the plan was made for.
     pub(super) version: Version,
-    /// The [fingerprint](Plan::fingerprint) of the plan.
+    /// A number that differs if the changes, their findings or their [plan](Plan::fingerprint) do.
     pub(super) fingerprint: u64,
 }
 
@@ -125,8 +126,11 @@ pub(super) async fn preview(
         findings.retain(|finding| finding.code != Code::LeftoverConstraint || !moves);
         let unmoved = changes.iter().find_map(wanted_place).filter(|(resource, _)| !primitives_of(&cib, resource).iter().any(|part| plan.changes(part)));
         let obstacle = unmoved.and_then(|(resource, node)| obstacle(&session, &cib, &resource, node.as_deref()));
+        let (findings, difference) = (findings::list(&findings, &remarks), configuration::difference_element(&before, &after));
+        let labels: Vec<&String> = drafts.iter().map(|draft| &draft.label).collect();
+        let fingerprint = BuildHasherDefault::<DefaultHasher>::new().hash_one((plan.fingerprint(), labels, &findings.0, &difference.0));
         let markup = html! {
-            (findings::list(&findings, &remarks))
+            (findings)
             (staying(&session, &changes, &plan, &cib))
             (plan::element(&plan))
             @if obstacle.is_some() {
@@ -135,9 +139,9 @@ pub(super) async fn preview(
             @if let Some(obstacle) = obstacle { section.panel { h2 { "Why it stays as it is" } (obstacle) } }
             @if moves { p.soft { "This leaves a location constraint. To remove it, choose " strong { "Clear moves and bans" } " on the page of the resource." } }
             (equal_commands(&drafts))
-            (configuration::difference_element(&before, &after))
+            (difference)
         };
-        Ok(Preview { markup, version, fingerprint: plan.fingerprint() })
+        Ok(Preview { markup, version, fingerprint })
     })
     .await?
 }

@@ -179,6 +179,21 @@ fn each_collected_change_can_be_taken_out() {
 }
 
 #[test]
+fn a_change_that_leaves_the_plan_as_it_is_does_not_hold_it_up() {
+    in_browser(CONFIGURATION, async |page, cluster| {
+        cluster.enter(page).await;
+        page.press("alice").await;
+        page.press("Standby").await;
+        page.has("//td[.='Move web-ip from alice to bob']").await;
+        let rack = NodeChange::Attribute { name: "rack".to_owned(), value: Some("7".to_owned()), lifetime: Lifetime::Forever };
+        cluster.change(Change::Node { node: "carol".to_owned(), change: rack });
+        let before = cluster.version();
+        page.press("Apply").await;
+        assert_eq!(cluster.version().epoch, before.epoch + 1);
+    });
+}
+
+#[test]
 fn a_plan_is_shown_again_if_the_state_has_changed() {
     in_browser(CONFIGURATION, async |page, cluster| {
         cluster.enter(page).await;
