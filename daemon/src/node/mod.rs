@@ -29,6 +29,8 @@ pub use shutdown_timeout::ShutdownTimeout;
 
 /// An event for a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
+// An event is handled at once, and never stored in numbers.
+#[allow(clippy::large_enum_variant)]
 pub enum NodeEvent {
     /// The membership of a standalone node has changed.
     MembershipChanged(Membership),
