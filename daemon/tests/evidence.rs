@@ -173,7 +173,7 @@ fn no_line_of_the_journal_is_lost() {
 #[test]
 fn logs_are_read_after_an_upgrade_has_replaced_the_program_and_the_readers_were_killed() {
     let script = "rm /run/pengined; install /bin/false /run/pengined
-        for reader in $(pgrep -f -- --read-service-file[s]); do kill $reader; until ps -o s= $reader | grep -q Z; do sleep 0.1; done; done
+        for reader in $(pgrep -f -- --read-service-file[s]); do kill $reader; while ps -o s= $reader | grep -qv Z; do sleep 0.1; done; done
         echo error >>$log";
     needs::programs(&["pgrep", "ps"]);
     let machine = Machine::new(&[("shop", "/var/log/shop.log", script)]);

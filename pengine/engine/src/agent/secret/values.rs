@@ -27,15 +27,14 @@ impl SecretValues {
         Self::in_pairs(parameters.into_iter().map(|(name, value)| (name.as_str(), value.as_str())), names)
     }
 
-    /// Finds those of a whole document.
+    /// Finds those of a whole document: in its pairs, its recipients of alerts, and the command lines of its containers.
     #[doc(hidden)]
     #[must_use]
     pub fn in_document(root: ElementRef<'_>) -> Self {
         let pairs = root.descendants().flat_map(|element| {
-            let name_of_value = element.attr("name").unwrap_or_default();
-            element
-                .attributes()
-                .map(move |(attribute, value)| (if attribute == "value" { name_of_value } else { attribute }, value))
+            let name = element.attr("name").unwrap_or_default();
+            let texts = [(name, element.attr("value")), ("", element.attr("options")), ("", element.attr("run-command"))];
+            texts.into_iter().filter_map(|(name, text)| Some((name, text?)))
         });
         Self::in_pairs(pairs.filter(|(_, value)| *value != STORED_SECRET), &SecretNames::default())
     }
