@@ -4,16 +4,15 @@
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use super::digests::histories;
-use crate::agent::{HIDDEN_VALUE, NUMBERED_MASK, STORED_SECRET, SecretNames};
+use crate::agent::{HIDDEN_VALUE, NUMBERED_MASK, SHORTEST_SEARCHED, STORED_SECRET, SecretNames, masked, places_of};
 use crate::cib::{Cib, ElementId, ElementRef, attributes_of};
 use crate::model::Settings;
 use crate::read::history::matching::base_name;
 use crate::schedule::Snapshot;
 
-/// A shorter secret is masked only where its name gives it away, because it would match all over a text.
-const SHORTEST_SEARCHED: usize = 4;
 const DIGESTS: [&str; 3] = ["op-digest", "op-restart-digest", "op-secure-digest"];
 /// The attributes that the scheduler passes on without reading them. In its other ones, a word that equals a secret is a chance match.
 const TEXTS: [&str; 9] =
@@ -121,23 +120,15 @@ impl Masks {
 
     /// Masks what has the form of a secret, and these secrets in any place.
     fn hide_with(&self, searched: &[(String, String)], text: &str) -> String {
-        let mut places: Vec<_> = self.names.embedded_in(text).into_iter().map(|place| (place, None)).collect();
+        let with_mask = |place: Range<usize>| (place.clone(), self.mask_of(&text[place]).unwrap_or(HIDDEN_VALUE));
+        let mut places: Vec<_> = self.names.embedded_in(text).into_iter().map(with_mask).collect();
         for (secret, mask) in searched {
             // Logs have a secret of several lines line by line.
             for line in secret.lines().map(str::trim).filter(|line| line.len() >= SHORTEST_SEARCHED) {
-                places.extend(text.match_indices(line).map(|(at, _)| (at..at + line.len(), Some(mask.as_str()))));
+                places.extend(places_of(line, text).map(|place| (place, mask.as_str())));
             }
         }
-        places.sort_by_key(|(place, _)| (place.start, Reverse(place.end)));
-        let (mut hidden, mut done) = (String::with_capacity(text.len()), 0);
-        for (place, mask) in places {
-            if place.start >= done {
-                hidden += &text[done..place.start];
-                hidden += mask.or_else(|| self.mask_of(&text[place.clone()])).unwrap_or(HIDDEN_VALUE);
-            }
-            done = done.max(place.end);
-        }
-        hidden + &text[done..]
+        masked(text, places)
     }
 
     /// The text of one of the documents, with masks.

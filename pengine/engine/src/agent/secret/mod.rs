@@ -13,6 +13,7 @@ use crate::cib::ElementRef;
 
 pub use source::SourceText;
 pub use values::SecretValues;
+pub(crate) use values::{SHORTEST_SEARCHED, masked, places_of};
 
 /// What stands in place of a secret in texts for people.
 pub const HIDDEN_VALUE: &str = "******";
