@@ -99,7 +99,10 @@ fn a_node_of_0abdb427_also_keeps_its_actions_evidence_and_memo() {
     let text = |file: &Path| fs::read_to_string(state.path().join(file)).unwrap();
     let value = |text: &str| serde_json::from_str::<Value>(text).unwrap();
     let log = text(Path::new("actions/actions-000001.jsonl"));
-    assert_kept(&log.lines().map(value).collect(), &json!(ActionLog::parse(&log).collect::<Vec<_>>()));
+    assert_kept(
+        &log.lines().filter(|line| !line.is_empty()).map(value).collect(),
+        &json!(ActionLog::parse(&log).collect::<Vec<_>>()),
+    );
 
     let evidence = fs::read_dir(state.path().join("evidence")).unwrap().next().unwrap().unwrap().path();
     assert_kept(&value(&text(&evidence)), &json!(EvidenceStore::in_state(state.path()).all().unwrap()));
