@@ -5,13 +5,14 @@ use std::time::Instant;
 
 use clap::{Args, Subcommand};
 use pengine::AgentRecords;
+use pengine::cib::EditableCib;
 use pengine_control::{Change, CibChange, Reply, Request, Version, exit_status};
 use pengine_controller::core::with_own_schema;
 use serde_json::json;
 
 use super::super::CommandError;
 use super::super::input::Source;
-use super::super::output::print_note;
+use super::super::output::{print_note, print_warning};
 use super::change::ChangeArgs;
 use super::change::Submission;
 use super::compat::stop_removed;
@@ -121,9 +122,18 @@ impl CibArgs {
 
 /// Gives a CIB what agents have recorded. If it is a copy of the present configuration, each difference is the user's own edit.
 fn keep_records(daemon: &Daemon, xml: &mut String) -> Result<(), CommandError> {
-    let (live, version) = daemon.configuration()?;
-    if version_of(xml).map(configuration) != Some(configuration(version)) {
-        AgentRecords::keep_in_xml(&live, xml).notes().into_iter().for_each(print_note);
+    // Without resources, there are no agents.
+    if !xml.contains("<primitive") {
+        return Ok(());
+    }
+    let (live, version) = daemon.cib_text(None)?;
+    if version_of(xml).map(configuration) == Some(configuration(version)) {
+        return Ok(());
+    }
+    match EditableCib::parse(&live) {
+        Ok(live) => AgentRecords::keep_in_xml(&live, xml).notes().into_iter().for_each(print_note),
+        // This command is the way to replace such a CIB.
+        Err(error) => print_warning(format_args!("the present CIB can't be read, so what agents have recorded is lost: {error}")),
     }
     Ok(())
 }
