@@ -102,7 +102,7 @@ fn a_hang_up_keeps_what_agents_have_recorded() {
     assert!(score(&["--update", "7"]).status.success());
     fs::write(home.cib(), cib_of(&["web", "database"])).unwrap();
     daemon.signal(Signal::HUP);
-    daemon.status_with_running(&["web", "database"]);
+    daemon.status_when("new service", |status| status.resources.len() == 2);
     assert_eq!(score(&["--query", "--quiet"]).stdout, b"7\n");
 }
 
