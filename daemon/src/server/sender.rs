@@ -36,6 +36,8 @@ impl Sender {
         let sender = match details.for_user.take().filter(|user| *user != self.user) {
             Some(user) => {
                 let requester = self.acting_for(user).await?;
+                // The daemon of a remote node passes only the details on to its host.
+                details.for_user = Some(requester.user.clone());
                 Self { access: self.access, user: requester.user.clone(), limited: Some(requester) }
             }
             None => self.clone(),
@@ -152,8 +154,9 @@ mod tests {
         let judged = async |sender: &Sender, user: &str, request| {
             let details = RequestDetails { for_user: Some(user.to_owned()), ..RequestDetails::default() };
             let (source, _) = sender.judge_from(None, request, details).await?;
-            assert_eq!(source.details.for_user, None);
-            Ok::<_, Refusal>(source.limited.map(|requester| requester.user))
+            let limited = source.limited.map(|requester| requester.user);
+            assert_eq!(source.details.for_user, limited);
+            Ok::<_, Refusal>(limited)
         };
         let hacluster = Requester { user: "hacluster".to_owned(), groups: Vec::new() };
         let hacluster = Sender { access: Access::Write, user: hacluster.user.clone(), limited: Some(hacluster) };

@@ -53,7 +53,7 @@ pub struct RequestDetails {
     /// See [`Terms::original`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub original: Option<Box<Original>>,
-    /// The user whom the client names. The node that receives the request takes the name out, and judges it.
+    /// The user whom the client names. The node that receives the request judges the name, and the coordinator ignores it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub for_user: Option<String>,
     /// The node may answer a query for the whole CIB from its own copy.

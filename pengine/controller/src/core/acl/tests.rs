@@ -321,7 +321,7 @@ fn overtaken_edits_are_applied_to_the_present_configuration() {
         CoreInput::Call(Address::of(RequestId(7)), Box::new(call))
     };
     let place = |id: &str| edit(&format!(r#"<rsc_location id="{id}" rsc="web" node="here" score="1"/>"#));
-    assert_eq!(react(&mut core, ["a", "b", "c"].map(place).into()), [None, None, None]);
+    assert_eq!(react(&mut core, ["a", "b", "x"].map(place).into()), [None, None, None]);
     assert_eq!(react(&mut core, [place("d")].into()), [None]);
     let refused = react(&mut core, [place("a"), edit(r#"<rsc_order id="e" first="web" then="db"/>"#)].into());
     assert!(
@@ -329,6 +329,6 @@ fn overtaken_edits_are_applied_to_the_present_configuration() {
         "{refused:?}"
     );
     let constraints = core.document().cib().section("constraints").unwrap().children().filter_map(ElementRef::id);
-    assert_eq!(constraints.collect::<Vec<_>>(), ["a", "b", "c", "d"]);
+    assert_eq!(constraints.collect::<Vec<_>>(), ["a", "b", "x", "d"]);
     assert!(core.document().configuration().contains("hush"));
 }
