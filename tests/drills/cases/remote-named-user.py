@@ -8,6 +8,7 @@ Rules: IPC-6, REMOTE-53.
 NODES = 2
 REMOTES = 1
 NOT_UNDER_PACEMAKER = "it is about pengine's own commands"
+NEEDS = ["/usr/sbin/crm_attribute"]
 CONFIG = """
 node 1: n1
 node 2: n2
@@ -24,6 +25,7 @@ CHANGES = [
     ("n2", "pengine resource refresh web"),
     ("n2", "pengine configure property batch-limit=9"),
     ("n2", "attrd_updater --name rack --update 7"),
+    ("n2", "/usr/sbin/crm_attribute --node n2 --lifetime reboot --name row --update 7"),
     ("r1", "crm_attribute --node r1 --name shelf --update 7"),
 ]
 
@@ -36,3 +38,5 @@ def steps(c):
     for node, command in CHANGES:
         c.expect(c.attempt(node, f"CIB_user=viewer {command}").status != 0, f"viewer may run '{command}' on {node}")
         c.run(node, command)
+    history = c.attempt(c.coordinator_first()[0], "CIB_user=viewer pengine history")
+    c.expect(history.status != 0, "viewer sees the history, although it has hidden parameters")

@@ -23,7 +23,7 @@ use tracing::warn;
 use super::super::access::Access;
 use super::super::connection::{LONGEST_LINE, SEND_TIME, UNAUTHORIZED_TIME, peer};
 use super::super::sender::Sender;
-use super::{FAREWELL_ARGUMENT, Shared, sbd};
+use super::{FAREWELL_ARGUMENT, Shared, named_user, sbd};
 
 /// The name of a program that hasn't introduced itself.
 const UNKNOWN_PROGRAM: &str = "a tool of Pacemaker";
@@ -55,7 +55,7 @@ struct Caller {
     sender: Sender,
     program: String,
     is_privileged: bool,
-    /// The user whom it has named last. Its events show only what that user may read.
+    /// The user whom it has named last, or else by its environment. Its events show only what that user may read.
     named_user: Option<String>,
 }
 
@@ -72,13 +72,15 @@ pub(super) async fn serve(
     if sender.access == Access::Nothing {
         return timeout(UNAUTHORIZED_TIME, ipc::refuse(&mut stream)).await?;
     }
+    // The client is waiting for the handshake, so its process still exists.
+    let named_user = named_user::of_process(client.pid).await;
     let size = shared.message_size.choose(wanted_size);
     let channel = timeout(SEND_TIME, Channel::open(&mut stream, name, client, Grantee::Client, size)).await??;
     let caller = Caller {
         sender,
         program: UNKNOWN_PROGRAM.to_owned(),
         is_privileged: shared.policy.is_privileged(client.uid),
-        named_user: None,
+        named_user,
     };
     let (inbox, form) = (ipc::Inbox::new(LONGEST_LINE), Form::Compressing);
     let mut connection = Connection {
@@ -253,7 +255,9 @@ impl Connection {
 
 impl Caller {
     async fn request(&self, shared: &Shared, request: Request, details: RequestDetails) -> Reply {
-        match self.sender.judge_from(Some(self.program.clone()), request, RequestDetails { takes_copy: true, ..details }).await {
+        let for_user = details.for_user.clone().or_else(|| self.named_user.clone());
+        let details = RequestDetails { takes_copy: true, for_user, ..details };
+        match self.sender.judge_from(Some(self.program.clone()), request, details).await {
             Ok((source, request)) => shared.inbox.request_as(source, request).await,
             Err(refusal) => Reply::Refused(refusal),
         }

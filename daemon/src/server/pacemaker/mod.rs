@@ -4,6 +4,7 @@
 
 mod connection;
 mod message_size;
+mod named_user;
 mod sbd;
 
 use std::io;

@@ -69,7 +69,11 @@ fn has_no_inputs(path: &Path) -> CommandError {
 
 /// Those of the scheduler that saved the newest one on this machine, and those that its daemon gets from the other nodes.
 fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
-    let report = with_own(of_other_nodes(socket, since, until), since, until)?;
+    let report = if is_for_another_user() {
+        with_logs(socket, since, until)?
+    } else {
+        with_own(of_other_nodes(socket, since, until), since, until)?
+    };
     if report.inputs.is_empty() {
         let reason = "there are no saved scheduler inputs on this machine; use --dir to specify a directory or a report \
          that contains some";
@@ -83,11 +87,16 @@ pub(super) fn with_logs(socket: &SocketArg, since: Option<i64>, until: Option<i6
     with_own(other_inputs(socket, since, until)?.unwrap_or_default(), since, until)
 }
 
+/// Only the daemon knows what the user in `CIB_user` may see, so root must not read the files for that user (IPC-6).
+fn is_for_another_user() -> bool {
+    std::env::var_os(pengine_control::USER_VARIABLE).is_some_and(|user| !user.is_empty() && user != "root" && user != "hacluster")
+}
+
 fn with_own(others: OtherInputs, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
     let own = user_state_folder().map(|state| state.join("pengine/inputs"));
     let OtherInputs { mut report, are_all, .. } = others;
     report.unreadable.iter().for_each(|(path, error)| print_warning(unreadable(path, error).message));
-    if are_all && !report.inputs.is_empty() {
+    if are_all && !report.inputs.is_empty() || is_for_another_user() {
         return Ok(report);
     }
     // After a takeover, Pacemaker's inputs may be the newest here. They don't belong among those of other daemons.
