@@ -82,7 +82,7 @@ impl Folder<'_> {
     pub(super) fn check_rights(&self) -> Result<(), CommandError> {
         let machine = Machine { address: self.address };
         if self.directory == Path::new(DIRECTORY) {
-            return rights::require_root(machine, &machine.text("id -u")?);
+            return rights::require_root(machine, machine.text(r#"[ "$(id -u)" = 0 ] || echo denied"#)?.is_empty());
         }
         let directory = self.directory.display().to_string();
         let existing = format!(r#"at={}; until [ -e "$at" ]; do at=$(dirname "$at"); done"#, quote(&directory));

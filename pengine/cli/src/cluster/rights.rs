@@ -6,10 +6,10 @@ use super::super::CommandError;
 use super::machine::Machine;
 use super::patience::items;
 
-/// Fails unless `id -u` has printed the id of root on a machine.
-pub(super) fn require_root(machine: Machine<'_>, user_id: &str) -> Result<(), CommandError> {
+/// Fails unless commands run as root on a machine.
+pub(super) fn require_root(machine: Machine<'_>, is_root: bool) -> Result<(), CommandError> {
     let problem = match machine.address {
-        _ if user_id.trim() == "0" => return Ok(()),
+        _ if is_root => return Ok(()),
         None => "this command needs root's rights; run it as root".to_owned(),
         Some(address) => {
             format!("ssh doesn't log in to {address} as root; allow that login, and check 'User' in the configuration of ssh")

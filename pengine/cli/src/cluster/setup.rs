@@ -20,7 +20,7 @@ impl Setup {
     /// Only root gets one. Another user would take all that it can't read for missing.
     pub(super) fn of(machine: Machine<'_>) -> Result<Self, CommandError> {
         let setup = Self::parse(&String::from_utf8_lossy(&machine.run("sh -s", SCRIPT.as_bytes())?));
-        rights::require_root(machine, setup.text("user-id")).map(|()| setup)
+        rights::require_root(machine, setup.text("user-id") == "0").map(|()| setup)
     }
 
     /// For a command that changes these machines. Fails if rights are missing on any, and has an error for each that can't be reached.
