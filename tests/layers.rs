@@ -70,6 +70,7 @@ const DAEMON: &[&str] = &[
     "time_zone",
     "usage",
     "core",
+    "disk_watch",
     "alerts",
     "worker",
     "tools",

@@ -148,7 +148,7 @@ mod tests {
         }
     }
 
-    /// IPC-6
+    /// IPC-6: only a peer without limits can name another user.
     #[tokio::test]
     async fn a_named_user_never_adds_rights() {
         let judged = async |sender: &Sender, user: &str, request| {

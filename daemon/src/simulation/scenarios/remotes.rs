@@ -104,7 +104,7 @@ location only box rule -inf: #uname ne {node}"
     Site { has_remotes: true, boot_ms: None, ..Site::of(3) }.running(&format!("{POWER}{lines}"))
 }
 
-/// REMOTE-59.
+/// REMOTE-59: a healthy container only gets a new host.
 #[test]
 fn a_container_on_a_remote_node_outlasts_the_host_of_its_connection() {
     let mut world = with_replica_on("remote");
@@ -115,7 +115,7 @@ fn a_container_on_a_remote_node_outlasts_the_host_of_its_connection() {
     assert_ne!(world.calls("app", "monitor").last().unwrap().host, 1);
 }
 
-/// REMOTE-59.
+/// REMOTE-59: the new host has one attempt to connect.
 #[test]
 fn a_container_that_does_not_answer_its_new_host_is_restarted() {
     let mut world = with_replica_on("remote");

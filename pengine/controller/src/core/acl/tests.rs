@@ -259,7 +259,7 @@ fn the_digests_of_unfencing_do_not_give_a_hidden_parameter_away() {
     assert!(view.contains("web:Dummy:withheld,db:Dummy:5678,"), "{view}");
 }
 
-/// ATTR-15
+/// ATTR-15: no client can change the cluster's own records.
 #[test]
 fn no_client_changes_the_records_of_the_cluster() {
     let updates = |name: &str, value: Option<&str>| {
