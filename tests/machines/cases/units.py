@@ -114,7 +114,8 @@ def sbd(site):
     site.expect(site.attempt(M, "systemctl start pengined").returncode, "the daemon starts without sbd")
     site.run(M, "echo SBD_DEVICE=/dev/pill >>/etc/default/sbd; systemctl disable sbd; systemctl restart pengined")
     # Fence agents inherit the daemon's variables, and fence_sbd may take its disks from there.
-    site.run(M, "grep --null-data --line-regexp SBD_DEVICE=/dev/pill /proc/$(pidof -s pengined)/environ")
+    pid = "pid=$(systemctl show --property=MainPID --value pengined)"
+    site.run(M, f"{pid}; grep --null-data --line-regexp SBD_DEVICE=/dev/pill /proc/$pid/environ")
 
 
 def steps(site):
