@@ -6,10 +6,11 @@ use pengine::Cib;
 use pengine::cib::{EditableCib, ElementId, ElementRef, write_xml};
 use pengine_controller::core::change::SECTIONS;
 use pengine_controller::core::{own_schema, section, set_own_schema, version_of};
+use rustix::process::getpid;
 
 use super::document::{
-    InputArgs, Reliance, apply, create, delete, elements_of, fragment, modify, modify_element, parse, path_of, replace,
-    replace_element, select,
+    InputArgs, Reliance, WriteBack, apply, create, delete, elements_of, fragment, is_piped_by_pcs, modify, modify_element, parse, path_of, replace,
+    replace_element, select, top_of,
 };
 use super::session::{Session, ToolError};
 use super::{CommonArgs, Tool, installed, xml};
@@ -141,6 +142,10 @@ impl Tool for Cibadmin {
             return session.replace_cib(text).map(|()| String::new());
         }
         let scope = self.scope.as_deref();
+        if self.replace && session.file().is_none() && WriteBack::is_shape(scope, top_of(&fragment)) && is_piped_by_pcs(getpid().as_raw_nonzero().get()) {
+            let edit = WriteBack::find(session, top_of(&fragment), |_| ())?;
+            return session.change_cib(&|cib| edit.apply(cib)).map(|()| String::new());
+        }
         session.change_cib_relying_on(&self.reliance(&fragment), &|cib| {
             elements_of(&fragment).try_for_each(|element| match () {
                 () if self.create => create(cib, scope, element),
@@ -202,7 +207,7 @@ impl Cibadmin {
 
     /// Adds to, changes or replaces each element that an expression selects.
     fn change_selected(&self, session: &mut Session<'_>, xpath: &str, fragment: &Cib) -> Result<String, ToolError> {
-        let element = super::document::top_of(fragment);
+        let element = top_of(fragment);
         session.change_cib_relying_on(&self.reliance(fragment), &|cib| {
             let selected = select(cib, xpath)?;
             if selected.is_empty() {

@@ -52,6 +52,7 @@ pub use restart::CALL_VARIABLE;
 pub use session::Environment;
 #[doc(hidden)]
 pub use {
+    document::{SavedConfigurations, is_piped_by_pcs},
     ipc::{
         CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, answer_for_sbd, launcher_answer,
         reminder_for_sbd,

@@ -7,10 +7,12 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, ExtendedRequest, Lifetime, NodeName, NodeValue,
-    Original, Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, StepKind, TransitionState, exit_status,
+    Original, Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, SavedConfiguration, StepKind, TransitionState, Version, exit_status,
 };
 use pengine_controller::compat::RequestDetails;
 use pengine_controller::rejection::Rejection;
+
+use crate::document::SavedConfigurations;
 
 /// How long to wait before looking again.
 pub(super) const PAUSE: Duration = Duration::from_millis(200);
@@ -137,6 +139,8 @@ pub(super) struct Session<'e> {
     environment: &'e Environment,
     /// It takes the place of the socket for Pacemaker's own tools.
     relay: Option<Relay<'e>>,
+    /// Only a session inside the daemon has it, and only for a tool that `pcs` has called.
+    pub(super) saved_for_pcs: Option<SavedConfigurations<'e>>,
     client: Option<Client>,
     /// What goes with each change.
     options: RequestOptions,
@@ -153,7 +157,7 @@ impl<'e> Session<'e> {
     pub(super) fn new(environment: &'e Environment, tool: &str) -> Self {
         let mut options = RequestOptions::default();
         (options.without_quorum, options.lenient, options.program) = (true, true, Some(tool.to_owned()));
-        Self { environment, relay: None, client: None, options, user: None, warnings: String::new(), is_xml: false }
+        Self { environment, relay: None, saved_for_pcs: None, client: None, options, user: None, warnings: String::new(), is_xml: false }
     }
 
     /// A session inside the daemon.
@@ -286,6 +290,15 @@ impl<'e> Session<'e> {
             Err(ClientError::Refused(Refusal::Malformed { reason })) if reason.starts_with("unknown variant") => Ok(false),
             Err(error) => Err(error.into()),
         }
+    }
+
+    /// The configurations that the node has saved, up to the present one. This fails for a user who may read only a part of the CIB.
+    pub(super) fn saved_configurations(&mut self, present: Version) -> Result<Vec<SavedConfiguration>, ToolError> {
+        let request = ExtendedRequest::Configurations;
+        if let Some(saved) = self.saved_for_pcs {
+            return self.extended(&request).map(|()| saved(present));
+        }
+        Ok(self.client()?.ask_with(&request, &RequestOptions::default())?.1.configurations)
     }
 
     /// Sends an extended request that nothing can replace.

@@ -8,7 +8,7 @@ use pengine_control::{Reply, Request};
 use pengine_controller::compat::RequestDetails;
 use pengine_host::ipc::{self, Channel, Client, Form, Grantee, Message, TooLarge, flag};
 use pengine_tools::{
-    CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, Relay, answer_for_sbd, launcher_answer,
+    CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, Relay, SavedConfigurations, answer_for_sbd, is_piped_by_pcs, launcher_answer,
     reminder_for_sbd,
 };
 use tokio::io::AsyncReadExt as _;
@@ -24,6 +24,7 @@ use super::super::access::Access;
 use super::super::connection::{LONGEST_LINE, SEND_TIME, UNAUTHORIZED_TIME, peer};
 use super::super::sender::Sender;
 use super::{FAREWELL_ARGUMENT, Shared, named_user, sbd};
+use crate::disk::saved_configurations;
 
 /// The name of a program that hasn't introduced itself.
 const UNKNOWN_PROGRAM: &str = "a tool of Pacemaker";
@@ -55,6 +56,7 @@ struct Caller {
     sender: Sender,
     program: String,
     is_privileged: bool,
+    is_piped_by_pcs: bool,
     /// The user whom it has named last, or else by its environment. Its events show only what that user may read.
     named_user: Option<String>,
 }
@@ -74,12 +76,15 @@ pub(super) async fn serve(
     }
     // The client is waiting for the handshake, so its process still exists.
     let named_user = named_user::of_process(client.pid).await;
+    let may_replace = service == IpcService::Cib { may_change: true };
+    let is_piped_by_pcs = may_replace && spawn_blocking(move || is_piped_by_pcs(client.pid)).await?;
     let size = shared.message_size.choose(wanted_size);
     let channel = timeout(SEND_TIME, Channel::open(&mut stream, name, client, Grantee::Client, size)).await??;
     let caller = Caller {
         sender,
         program: UNKNOWN_PROGRAM.to_owned(),
         is_privileged: shared.policy.is_privileged(client.uid),
+        is_piped_by_pcs,
         named_user,
     };
     let (inbox, form) = (ipc::Inbox::new(LONGEST_LINE), Form::Compressing);
@@ -161,7 +166,9 @@ impl Connection {
                     self.watch = (is_on && !is_sbd).then(|| (CibWatch::default(), Instant::now()));
                 }
                 let program = self.caller.program.clone();
-                self.relayed(move |relay| request.answer(&program, relay)).await?
+                let store = self.shared.store.clone().filter(|_| self.caller.is_piped_by_pcs);
+                let saved = store.map(|store| move |newest| saved_configurations(&store, newest));
+                self.relayed(move |relay| request.answer_with(&program, relay, saved.as_ref().map(|read| read as SavedConfigurations<'_>))).await?
             }
         };
         match (self.deliver(id, answer.map_err(|reason| self.failure(reason))?).await, failure) {

@@ -69,6 +69,8 @@ struct Shared {
     inbox: Inbox,
     policy: Arc<Policy>,
     node: String,
+    /// The folder of the saved configurations.
+    store: Option<PathBuf>,
     sbd: SbdLink,
     /// This program, if it understands [`FAREWELL_ARGUMENT`].
     program: Option<PathBuf>,
@@ -99,6 +101,7 @@ impl PacemakerSockets {
             inbox,
             policy: server.policy.clone(),
             node,
+            store: server.store.clone(),
             sbd: sbd.clone(),
             program,
             privileged: Arc::new(Semaphore::new(MAX_PRIVILEGED)),

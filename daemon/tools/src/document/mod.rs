@@ -5,6 +5,7 @@ mod difference;
 mod edit;
 mod file;
 mod patch;
+mod write_back;
 mod xpath;
 
 use std::io::stdin;
@@ -23,6 +24,8 @@ pub(super) use cluster::{for_clients, is_slip, schema_for_clients, transient_att
 pub(super) use difference::difference;
 pub(super) use edit::{create, delete, modify, modify_element, replace, replace_element};
 pub(super) use patch::{apply, apply_changes};
+pub(super) use write_back::WriteBack;
+pub use write_back::{SavedConfigurations, is_piped_by_pcs};
 pub(super) use xpath::{path_of, select};
 
 /// A change of a document.

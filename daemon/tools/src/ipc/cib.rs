@@ -4,12 +4,12 @@ use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef, write_xml};
 use pengine_control::exit_status;
 use pengine_controller::core::change::SECTIONS;
-use pengine_controller::core::section;
+use pengine_controller::core::{section, use_old_option_names};
 use pengine_controller::rejection::DENIED_BY_ACLS;
 
 use super::{Answered, IpcOrigin, IpcRequest, ack, cib_view, has_flag};
 use crate::cibadmin::{bump, erase, remove, upgrade};
-use crate::document::{Reliance, apply, create, delete, modify, modify_element, path_of, replace, replace_element, select};
+use crate::document::{Reliance, WriteBack, apply, create, delete, modify, modify_element, path_of, replace, replace_element, select};
 use crate::session::{Session, ToolError, status};
 use crate::xml::element;
 
@@ -123,6 +123,10 @@ impl<'r> CibRequest<'r> {
         let steps: Vec<Self> = match self.operation() {
             "cib_replace" if self.section().is_none() && self.data()?.name() == "cib" => {
                 return session.replace_cib(write_xml(self.data()?));
+            }
+            "cib_replace" if session.saved_for_pcs.is_some() && WriteBack::is_shape(self.section(), self.data()?) => {
+                let edit = WriteBack::find(session, self.data()?, use_old_option_names)?;
+                return session.change_cib(&|cib| cib_view::edit(cib, |cib| edit.apply(cib)));
             }
             "cib_commit_transact" => self.data()?.children().map(|element| Self { element, ..self }).collect(),
             _ => vec![self],

@@ -11,7 +11,7 @@ mod for_sbd;
 
 use pengine::cib::ElementRef;
 
-use crate::document::{fragment, top_of};
+use crate::document::{SavedConfigurations, fragment, top_of};
 use crate::session::{Environment, Relay, Session, ToolError};
 use crate::xml::element;
 
@@ -174,8 +174,18 @@ impl IpcRequest {
     ///
     /// There is no answer that the tool would understand, for this reason. Its session has to be closed, or it would hang.
     pub fn answer(&self, program: &str, relay: Relay<'_>) -> Result<IpcAnswer, String> {
+        self.answer_with(program, relay, None)
+    }
+
+    /// The same with the saved configurations, if `pcs` pipes its XML to the tool (NODE-65).
+    ///
+    /// # Errors
+    ///
+    /// As for [`Self::answer`].
+    pub fn answer_with(&self, program: &str, relay: Relay<'_>, saved_for_pcs: Option<SavedConfigurations<'_>>) -> Result<IpcAnswer, String> {
         let environment = relayed_environment();
         let session = &mut Session::relayed(&environment, relay);
+        session.saved_for_pcs = saved_for_pcs;
         session.act_for(self.user());
         let (answer, failure) = match self.service {
             IpcService::Attributes => match attributes::answer(session, self) {
