@@ -9,8 +9,8 @@ use pengine_controller::core::{own_schema, section, set_own_schema, version_of};
 use rustix::process::getpid;
 
 use super::document::{
-    InputArgs, Reliance, WriteBack, apply, create, delete, elements_of, fragment, is_piped_by_pcs, modify, modify_element, parse, path_of, replace,
-    replace_element, select, top_of,
+    InputArgs, Reliance, WriteBack, apply, create, delete, elements_of, fragment, modify, modify_element, parse, path_of,
+    piping_pcs, replace, replace_element, select, top_of,
 };
 use super::session::{Session, ToolError};
 use super::{CommonArgs, Tool, installed, xml};
@@ -142,8 +142,13 @@ impl Tool for Cibadmin {
             return session.replace_cib(text).map(|()| String::new());
         }
         let scope = self.scope.as_deref();
-        if self.replace && session.file().is_none() && WriteBack::is_shape(scope, top_of(&fragment)) && is_piped_by_pcs(getpid().as_raw_nonzero().get()) {
-            let edit = WriteBack::find(session, top_of(&fragment), |_| ())?;
+        if self.replace
+            && session.file().is_none()
+            && WriteBack::is_shape(scope, top_of(&fragment))
+            && let Some(pcs) = piping_pcs(getpid().as_raw_nonzero().get())
+        {
+            session.rename_program(&pcs);
+            let edit = WriteBack::find(session, &pcs, top_of(&fragment), |_| ())?;
             return session.change_cib(&|cib| edit.apply(cib)).map(|()| String::new());
         }
         session.change_cib_relying_on(&self.reliance(&fragment), &|cib| {

@@ -52,12 +52,12 @@ pub use restart::CALL_VARIABLE;
 pub use session::Environment;
 #[doc(hidden)]
 pub use {
-    document::{SavedConfigurations, is_piped_by_pcs},
+    document::piping_pcs,
     ipc::{
         CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, answer_for_sbd, launcher_answer,
         reminder_for_sbd,
     },
-    session::Relay,
+    session::{Relay, SavedConfigurations},
 };
 
 use session::{Session, ToolError};

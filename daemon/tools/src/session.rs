@@ -7,12 +7,11 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, ExtendedRequest, Lifetime, NodeName, NodeValue,
-    Original, Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, SavedConfiguration, StepKind, TransitionState, Version, exit_status,
+    Original, Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, SavedConfiguration, StepKind,
+    TransitionState, Version, exit_status,
 };
 use pengine_controller::compat::RequestDetails;
 use pengine_controller::rejection::Rejection;
-
-use crate::document::SavedConfigurations;
 
 /// How long to wait before looking again.
 pub(super) const PAUSE: Duration = Duration::from_millis(200);
@@ -134,13 +133,16 @@ impl From<ClientError> for ToolError {
 /// Hands a request to a daemon in the same process.
 pub type Relay<'r> = &'r dyn Fn(Request, RequestDetails) -> Reply;
 
+/// Reads the configurations that the node has saved, up to a version.
+pub type SavedConfigurations<'s> = &'s dyn Fn(Version) -> Vec<SavedConfiguration>;
+
 /// A tool's connection to the daemon.
 pub(super) struct Session<'e> {
     environment: &'e Environment,
     /// It takes the place of the socket for Pacemaker's own tools.
     relay: Option<Relay<'e>>,
-    /// Only a session inside the daemon has it, and only for a tool that `pcs` has called.
-    pub(super) saved_for_pcs: Option<SavedConfigurations<'e>>,
+    /// The name of the `pcs` that has called the tool, and the saved configurations. Only a session inside the daemon has them.
+    pub(super) relayed_pcs: Option<(&'e str, SavedConfigurations<'e>)>,
     client: Option<Client>,
     /// What goes with each change.
     options: RequestOptions,
@@ -157,7 +159,16 @@ impl<'e> Session<'e> {
     pub(super) fn new(environment: &'e Environment, tool: &str) -> Self {
         let mut options = RequestOptions::default();
         (options.without_quorum, options.lenient, options.program) = (true, true, Some(tool.to_owned()));
-        Self { environment, relay: None, saved_for_pcs: None, client: None, options, user: None, warnings: String::new(), is_xml: false }
+        Self {
+            environment,
+            relay: None,
+            relayed_pcs: None,
+            client: None,
+            options,
+            user: None,
+            warnings: String::new(),
+            is_xml: false,
+        }
     }
 
     /// A session inside the daemon.
@@ -168,6 +179,11 @@ impl<'e> Session<'e> {
     /// Makes all requests for this user, whose access control lists then apply.
     pub(super) fn act_for(&mut self, user: Option<&str>) {
         self.user = user.filter(|user| !user.is_empty()).map(str::to_owned);
+    }
+
+    /// Has changes saved under the name of another program than the tool.
+    pub(super) fn rename_program(&mut self, name: &str) {
+        self.options.program = Some(name.to_owned());
     }
 
     /// Lets changes pass that give the configuration errors.
@@ -295,7 +311,7 @@ impl<'e> Session<'e> {
     /// The configurations that the node has saved, up to the present one. This fails for a user who may read only a part of the CIB.
     pub(super) fn saved_configurations(&mut self, present: Version) -> Result<Vec<SavedConfiguration>, ToolError> {
         let request = ExtendedRequest::Configurations;
-        if let Some(saved) = self.saved_for_pcs {
+        if let Some((_, saved)) = self.relayed_pcs {
             return self.extended(&request).map(|()| saved(present));
         }
         Ok(self.client()?.ask_with(&request, &RequestOptions::default())?.1.configurations)

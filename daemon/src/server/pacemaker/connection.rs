@@ -8,8 +8,8 @@ use pengine_control::{Reply, Request};
 use pengine_controller::compat::RequestDetails;
 use pengine_host::ipc::{self, Channel, Client, Form, Grantee, Message, TooLarge, flag};
 use pengine_tools::{
-    CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, Relay, SavedConfigurations, answer_for_sbd, is_piped_by_pcs, launcher_answer,
-    reminder_for_sbd,
+    CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, Relay, SavedConfigurations, answer_for_sbd,
+    launcher_answer, piping_pcs, reminder_for_sbd,
 };
 use tokio::io::AsyncReadExt as _;
 use tokio::net::UnixStream;
@@ -77,14 +77,14 @@ pub(super) async fn serve(
     // The client is waiting for the handshake, so its process still exists.
     let named_user = named_user::of_process(client.pid).await;
     let may_replace = service == IpcService::Cib { may_change: true };
-    let is_piped_by_pcs = may_replace && spawn_blocking(move || is_piped_by_pcs(client.pid)).await?;
+    let pcs = if may_replace { spawn_blocking(move || piping_pcs(client.pid)).await? } else { None };
     let size = shared.message_size.choose(wanted_size);
     let channel = timeout(SEND_TIME, Channel::open(&mut stream, name, client, Grantee::Client, size)).await??;
     let caller = Caller {
         sender,
-        program: UNKNOWN_PROGRAM.to_owned(),
+        is_piped_by_pcs: pcs.is_some(),
+        program: pcs.unwrap_or_else(|| UNKNOWN_PROGRAM.to_owned()),
         is_privileged: shared.policy.is_privileged(client.uid),
-        is_piped_by_pcs,
         named_user,
     };
     let (inbox, form) = (ipc::Inbox::new(LONGEST_LINE), Form::Compressing);
@@ -136,7 +136,9 @@ impl Connection {
         self.form = message.form;
         let mut request = self.parse(message).await?;
         let purpose = request.purpose();
-        if let IpcPurpose::Introduction(name) = &purpose {
+        if let IpcPurpose::Introduction(name) = &purpose
+            && !self.caller.is_piped_by_pcs
+        {
             // A program without a name of its own has this before its tag.
             self.caller.program = name.replace("(null)", UNKNOWN_PROGRAM);
         }
@@ -168,7 +170,10 @@ impl Connection {
                 let program = self.caller.program.clone();
                 let store = self.shared.store.clone().filter(|_| self.caller.is_piped_by_pcs);
                 let saved = store.map(|store| move |newest| saved_configurations(&store, newest));
-                self.relayed(move |relay| request.answer_with(&program, relay, saved.as_ref().map(|read| read as SavedConfigurations<'_>))).await?
+                self.relayed(move |relay| {
+                    request.answer_with(&program, relay, saved.as_ref().map(|read| read as SavedConfigurations<'_>))
+                })
+                .await?
             }
         };
         match (self.deliver(id, answer.map_err(|reason| self.failure(reason))?).await, failure) {

@@ -25,7 +25,7 @@ pub(super) use difference::difference;
 pub(super) use edit::{create, delete, modify, modify_element, replace, replace_element};
 pub(super) use patch::{apply, apply_changes};
 pub(super) use write_back::WriteBack;
-pub use write_back::{SavedConfigurations, is_piped_by_pcs};
+pub use write_back::piping_pcs;
 pub(super) use xpath::{path_of, select};
 
 /// A change of a document.

@@ -4,26 +4,21 @@ use std::fs;
 
 use pengine::Cib;
 use pengine::cib::{EditableCib, ElementRef, write_xml};
-use pengine_control::{Refusal, SavedConfiguration, Version};
+use pengine_control::Refusal;
 
 use super::{epochs, parse, replace, version_of};
 use crate::session::{Session, ToolError};
 
-/// Reads the configurations that the node has saved, up to a version.
-pub type SavedConfigurations<'s> = &'s dyn Fn(Version) -> Vec<SavedConfiguration>;
-
-/// Whether a process gets its XML from `pcs` through a pipe. `pcs` names a file instead when a person pushes or restores one. A process
-/// that is out of sight, as in another container, counts as any other caller.
+/// The name under which the changes of a process are saved, such as `pcs[4711]`, if `pcs` pipes XML to it. `pcs` names a file instead when
+/// a person pushes one. A process that is out of sight, as in another container, counts as any other caller.
 #[must_use]
-pub fn is_piped_by_pcs(process: i32) -> bool {
+pub fn piping_pcs(process: i32) -> Option<String> {
     let read = |process: &str, file: &str| fs::read_to_string(format!("/proc/{process}/{file}")).ok();
     let process = process.to_string();
-    let parent_name = || {
-        let status = read(&process, "status")?;
-        read(status.lines().find_map(|line| line.strip_prefix("PPid:"))?.trim(), "comm")
-    };
-    read(&process, "cmdline").is_some_and(|line| line.split('\0').any(|word| word == "--xml-pipe"))
-        && parent_name().is_some_and(|name| name == "pcs\n")
+    read(&process, "cmdline").filter(|line| line.split('\0').any(|word| word == "--xml-pipe"))?;
+    let status = read(&process, "status")?;
+    let parent = status.lines().find_map(|line| line.strip_prefix("PPid:"))?.trim();
+    (read(parent, "comm")? == "pcs\n").then(|| format!("pcs[{parent}]"))
 }
 
 /// An edit that `pcs` has made in a CIB that it has read from the cluster.
@@ -39,18 +34,36 @@ impl<'d> WriteBack<'d> {
         scope == Some("configuration") && document.name() == "cib" && has_state
     }
 
-    /// Finds the configuration from which the document was made. `view` gives it the form in which the tool has shown it.
-    pub(crate) fn find(session: &mut Session<'_>, document: ElementRef<'d>, view: fn(&mut Cib)) -> Result<Self, ToolError> {
-        let (base, (text, present)) = (version_of(document), session.cluster_cib()?);
-        let text = if epochs(base) == epochs(present) {
-            text
-        } else {
-            let saved = session.saved_configurations(present)?.into_iter().find(|saved| epochs(saved.version) == epochs(base));
-            saved.ok_or_else(|| ToolError::outdated(Refusal::Stale { base, present }))?.xml
+    /// Finds what this run of `pcs` takes for the configuration: the version that it has read, with what it has written since. It may
+    /// take that back, as `pcs resource relocate` does. `view` gives a CIB the form in which the tool has shown it.
+    pub(crate) fn find(
+        session: &mut Session<'_>,
+        pcs: &str,
+        document: ElementRef<'d>,
+        view: fn(&mut Cib),
+    ) -> Result<Self, ToolError> {
+        let shown = |text: String| {
+            let mut cib = parse(text)?;
+            view(&mut cib);
+            Ok::<_, ToolError>(cib)
         };
-        let mut original = parse(text)?;
-        view(&mut original);
-        Ok(Self { document, original: configuration_of(original.root())? })
+        let (base, (text, present)) = (version_of(document), session.cluster_cib()?);
+        if epochs(base) == epochs(present) {
+            return Ok(Self { document, original: configuration_of(shown(text)?.root())? });
+        }
+        let mut saved = session.saved_configurations(present)?;
+        saved.retain(|saved| (epochs(base)..epochs(present)).contains(&epochs(saved.version)));
+        if saved.first().is_none_or(|first| epochs(first.version) != epochs(base)) {
+            return Err(ToolError::outdated(Refusal::Stale { base, present }));
+        }
+        let versions = saved.into_iter().map(|saved| saved.xml).chain([text]).map(shown).collect::<Result<Vec<Cib>, _>>()?;
+        let (mut original, node) = (configuration_of(versions[0].root())?, session.local_node()?.name);
+        for (before, after) in versions.iter().map(Cib::root).zip(versions[1..].iter().map(Cib::root)) {
+            if after.attr("update-client") == Some(pcs) && after.attr("update-origin") == Some(&node) {
+                original.merge(&configuration_of(before)?, &configuration_of(after)?);
+            }
+        }
+        Ok(Self { document, original })
     }
 
     /// Makes the edit in the present CIB.
@@ -66,6 +79,7 @@ impl<'d> WriteBack<'d> {
 }
 
 fn configuration_of(document: ElementRef<'_>) -> Result<EditableCib, ToolError> {
-    let configuration = document.child("configuration").ok_or_else(|| ToolError::no_such("the document has no <configuration>"))?;
+    let configuration =
+        document.child("configuration").ok_or_else(|| ToolError::no_such("the document has no <configuration>"))?;
     EditableCib::parse(&format!(r#"<cib validate-with="none">{}</cib>"#, write_xml(configuration))).map_err(ToolError::unusable)
 }

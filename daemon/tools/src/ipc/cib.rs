@@ -9,7 +9,9 @@ use pengine_controller::rejection::DENIED_BY_ACLS;
 
 use super::{Answered, IpcOrigin, IpcRequest, ack, cib_view, has_flag};
 use crate::cibadmin::{bump, erase, remove, upgrade};
-use crate::document::{Reliance, WriteBack, apply, create, delete, modify, modify_element, path_of, replace, replace_element, select};
+use crate::document::{
+    Reliance, WriteBack, apply, create, delete, modify, modify_element, path_of, replace, replace_element, select,
+};
 use crate::session::{Session, ToolError, status};
 use crate::xml::element;
 
@@ -120,13 +122,15 @@ impl<'r> CibRequest<'r> {
     }
 
     fn change(self, session: &mut Session<'_>) -> Result<(), ToolError> {
+        if let (Some((pcs, _)), "cib_replace") = (session.relayed_pcs, self.operation())
+            && WriteBack::is_shape(self.section(), self.data()?)
+        {
+            let edit = WriteBack::find(session, pcs, self.data()?, use_old_option_names)?;
+            return session.change_cib(&|cib| cib_view::edit(cib, |cib| edit.apply(cib)));
+        }
         let steps: Vec<Self> = match self.operation() {
             "cib_replace" if self.section().is_none() && self.data()?.name() == "cib" => {
                 return session.replace_cib(write_xml(self.data()?));
-            }
-            "cib_replace" if session.saved_for_pcs.is_some() && WriteBack::is_shape(self.section(), self.data()?) => {
-                let edit = WriteBack::find(session, self.data()?, use_old_option_names)?;
-                return session.change_cib(&|cib| cib_view::edit(cib, |cib| edit.apply(cib)));
             }
             "cib_commit_transact" => self.data()?.children().map(|element| Self { element, ..self }).collect(),
             _ => vec![self],

@@ -11,8 +11,8 @@ mod for_sbd;
 
 use pengine::cib::ElementRef;
 
-use crate::document::{SavedConfigurations, fragment, top_of};
-use crate::session::{Environment, Relay, Session, ToolError};
+use crate::document::{fragment, top_of};
+use crate::session::{Environment, Relay, SavedConfigurations, Session, ToolError};
 use crate::xml::element;
 
 pub use cib_view::CibWatch;
@@ -177,15 +177,20 @@ impl IpcRequest {
         self.answer_with(program, relay, None)
     }
 
-    /// The same with the saved configurations, if `pcs` pipes its XML to the tool (NODE-65).
+    /// The same with the saved configurations, if `program` is a `pcs` that pipes its XML to the tool (NODE-65).
     ///
     /// # Errors
     ///
     /// As for [`Self::answer`].
-    pub fn answer_with(&self, program: &str, relay: Relay<'_>, saved_for_pcs: Option<SavedConfigurations<'_>>) -> Result<IpcAnswer, String> {
+    pub fn answer_with(
+        &self,
+        program: &str,
+        relay: Relay<'_>,
+        saved_for_pcs: Option<SavedConfigurations<'_>>,
+    ) -> Result<IpcAnswer, String> {
         let environment = relayed_environment();
         let session = &mut Session::relayed(&environment, relay);
-        session.saved_for_pcs = saved_for_pcs;
+        session.relayed_pcs = saved_for_pcs.map(|saved| (program, saved));
         session.act_for(self.user());
         let (answer, failure) = match self.service {
             IpcService::Attributes => match attributes::answer(session, self) {
