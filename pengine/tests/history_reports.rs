@@ -177,3 +177,16 @@ fn one_of_many_inputs_is_found_whatever_times_their_files_have() {
         }
     }
 }
+
+#[test]
+fn the_actions_are_listed_on_a_node_that_never_was_the_coordinator() {
+    let (state, log) = (tempfile::tempdir().unwrap(), "actions/actions-000001.jsonl");
+    ["actions", "inputs"].into_iter().for_each(|name| fs::create_dir(state.path().join(name)).unwrap());
+    let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("../daemon/tests/service/state-of-0abdb427");
+    fs::copy(released.join(log), state.path().join(log)).unwrap();
+    for words in [&["--actions"][..], &["--actions", "--resource", "power"], &["--actions", "--node", "alice"]] {
+        let text = history(state.path(), words);
+        assert!(text.contains("of power on alice") && text.ends_with("-- stderr\n-- status 0\n"), "{words:?}: {text}");
+    }
+    assert!(history(state.path(), &[]).ends_with("-- status 105\n"));
+}

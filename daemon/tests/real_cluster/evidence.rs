@@ -1,10 +1,9 @@
 //! A service fails on one machine. All machines can tell why, even after that machine has lost its power.
 
 use pengine_control::{Change, CibChange, Client, Evidence, ExtendedRequest, Reply, Request, RequestOptions};
-use pengine_host::pacemaker::action_logs;
 
 use super::site::Site;
-use crate::support::wait_for;
+use crate::support::{pengine, wait_for};
 
 const RESOURCE: &str = r#"<patch>
   <create parent="resources">
@@ -45,9 +44,11 @@ pub fn reaches_all_machines(site: &Site) {
     assert_eq!(evidence_on(site, 2), evidence);
 
     // NODE-59: the action log of each node tells what the lost one did.
-    let inputs = site.machines()[&2].socket().with_file_name("state").join("inputs");
-    let is_failed_start = |line: &str| ["\"start\"", "\"shop\"", "\"n1\"", "failed"].iter().all(|word| line.contains(word));
-    wait_for("the failed start in the log of n2", || {
-        action_logs(&inputs).unwrap().into_iter().find(|(_, text)| text.lines().any(is_failed_start))
-    });
+    let state = site.machines()[&2].socket().with_file_name("state");
+    let command = format!("{} history --actions {}", pengine().display(), state.display());
+    let actions = wait_for("the action log", || site.machines()[&2].run(&command).filter(|text| text.contains("n1 was lost")));
+    assert!(
+        actions.contains("start of shop on n1: failed after") && actions.contains("* agent: the shop has not come up"),
+        "{actions}"
+    );
 }

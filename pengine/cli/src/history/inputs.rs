@@ -25,6 +25,20 @@ const WRITING_TIME: u64 = 60;
 /// What `crm_report` and `hb_report` put in the place of a password.
 const MASKED_VALUE: &str = "value=\"****";
 
+/// What a command can't do without.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Required {
+    Inputs,
+    /// A node that never was the coordinator has an action log, but no inputs.
+    InputsOrLogs,
+}
+
+impl Required {
+    fn is_in(self, report: &Report) -> bool {
+        !report.inputs.is_empty() || self == Self::InputsOrLogs && !report.action_logs.is_empty()
+    }
+}
+
 /// Lists the inputs and the action logs of a folder or report, or else of this machine's cluster. Those far from a span of time may be
 /// missing.
 pub(super) fn find(
@@ -32,11 +46,12 @@ pub(super) fn find(
     socket: &SocketArg,
     since: Option<i64>,
     until: Option<i64>,
+    required: Required,
 ) -> Result<Report, CommandError> {
-    let Some(path) = path else { return of_this_cluster(socket, since, until) };
+    let Some(path) = path else { return of_this_cluster(socket, since, until, required) };
     let mut report = Report::read(path).map_err(|error| unreadable(path, &error))?;
     let mut problems: Vec<CommandError> = report.unreadable.iter().map(|(path, error)| unreadable(path, error)).collect();
-    let fatal = report.inputs.is_empty().then(|| {
+    let fatal = (!required.is_in(&report)).then(|| {
         let last = problems.pop();
         refusal_of_log(path).or(last).unwrap_or_else(|| has_no_inputs(path))
     });
@@ -68,13 +83,18 @@ fn has_no_inputs(path: &Path) -> CommandError {
 }
 
 /// Those of the scheduler that saved the newest one on this machine, and those that its daemon gets from the other nodes.
-fn of_this_cluster(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
+fn of_this_cluster(
+    socket: &SocketArg,
+    since: Option<i64>,
+    until: Option<i64>,
+    required: Required,
+) -> Result<Report, CommandError> {
     let report = if is_for_another_user() {
         with_logs(socket, since, until)?
     } else {
         with_own(of_other_nodes(socket, since, until), since, until)?
     };
-    if report.inputs.is_empty() {
+    if !required.is_in(&report) {
         let reason = "there are no saved scheduler inputs on this machine; use --dir to specify a directory or a report \
          that contains some";
         return Err(CommandError::new(status::CANNOT_CREATE, reason));

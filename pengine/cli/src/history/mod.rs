@@ -17,6 +17,7 @@ use super::answer::{Format, write};
 use super::output::{print_note, print_warning};
 use super::socket::SocketArg;
 use super::{CommandError, parallel, status};
+use inputs::Required;
 use sequence::Sequence;
 
 const EXAMPLES: &str = "\
@@ -35,7 +36,7 @@ Examples:
     pengine history --compare
 
 Exit status: 0 for success, 1 if --compare found differences, 64 for wrong usage, 65 if the inputs can't be read, 74 if the output can't be written, 105 if there are no
-saved inputs.";
+saved inputs. For --actions, an action log is enough.";
 
 /// Show what the cluster did and why
 ///
@@ -109,14 +110,18 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
     let since = args.since.as_deref().map(time::parse).transpose()?;
     let until = args.until.as_deref().map(time::parse).transpose()?;
     let path = args.common.dir.as_deref().or(args.report.as_deref());
-    let found = inputs::find(path, socket, since, until)?;
+    let required = if args.actions { Required::InputsOrLogs } else { Required::Inputs };
+    let found = inputs::find(path, socket, since, until, required)?;
     let sequence = Sequence::read(&found, inputs::present(path, socket), args.common.jobs)?;
     let is_wanted = |time| since.is_none_or(|since| time >= since) && until.is_none_or(|until| time <= until);
     let wanted: Vec<_> = sequence.inputs.iter().enumerate().filter(|(_, input)| is_wanted(input.time)).collect();
     if args.compare {
         return compare::run(&wanted.iter().map(|(_, input)| *input).collect::<Vec<_>>(), &sequence.unusable, &args.common);
     }
-    sequence.report_problems()?;
+    sequence.report_problems();
+    if sequence.inputs.is_empty() && (!args.actions || found.action_logs.is_empty()) {
+        return Err(CommandError::new(status::UNREADABLE, "none of the saved inputs can be read"));
+    }
     let mut selection = Selection::default();
     (selection.resource, selection.node) = (args.resource.as_deref(), args.node.as_deref());
     if args.actions {

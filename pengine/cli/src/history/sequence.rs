@@ -91,12 +91,9 @@ impl<'i> Sequence<'i> {
         self.inputs.get(at)?.found.text().ok()
     }
 
-    /// Says which inputs are damaged or missing. Fails if none can be used.
-    pub(super) fn report_problems(&self) -> Result<(), CommandError> {
+    /// Says which inputs are damaged or missing.
+    pub(super) fn report_problems(&self) {
         self.unusable.iter().for_each(|(_, error)| print_warning(&error.message));
-        if self.inputs.is_empty() {
-            return Err(CommandError::new(status::UNREADABLE, "none of the saved inputs can be read"));
-        }
         let mut latest = BTreeMap::new();
         let mut gaps = self.inputs.iter().filter_map(|now| {
             let before = latest.insert((&now.node, now.found.input.series), now)?;
@@ -113,7 +110,6 @@ impl<'i> Sequence<'i> {
                 before.name, now.name
             ));
         }
-        Ok(())
     }
 }
 

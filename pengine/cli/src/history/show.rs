@@ -36,7 +36,7 @@ const EXPLAINED: usize = 3;
 
 /// Shows one transition. Returns the exit status.
 pub(super) fn run(args: &ShowArgs, socket: &SocketArg) -> Result<u8, CommandError> {
-    let mut found = inputs::find(args.common.dir.as_deref(), socket, None, None)?;
+    let mut found = inputs::find(args.common.dir.as_deref(), socket, None, None, inputs::Required::Inputs)?;
     let saved = found.inputs.iter().find(|input| is_named(input, &args.input)).and_then(inputs::file_time);
     found.inputs = inputs::near(found.inputs, saved, saved);
     let sequence = Sequence::read(&found, inputs::present(args.common.dir.as_deref(), socket), args.common.jobs)?;
