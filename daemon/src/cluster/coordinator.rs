@@ -100,6 +100,7 @@ impl Coordinator {
             }
             self.effects.extend(self.withdrawals.pass(effect));
         }
+        self.controller.core().check_invariants_at_rest();
     }
 
     /// How many nodes must save the present change. Any later majority includes one node of this majority.

@@ -220,6 +220,7 @@ impl State {
                 inputs.extend(self.follow_members());
             }
         }
+        self.core.check_invariants_at_rest();
     }
 
     fn carry_out(&mut self, output: Output) -> Option<Input> {

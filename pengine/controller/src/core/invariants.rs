@@ -19,4 +19,16 @@ impl Core {
             debug_assert!(!context.shared.fencing.is_fenced(&member.name), "a fenced daemon is never online (STON-3)");
         }
     }
+
+    /// What holds once no input is queued. An embedded controller needs several inputs to follow the loss of a node.
+    #[doc(hidden)]
+    pub fn check_invariants_at_rest(&self) {
+        let context = &self.context;
+        if !cfg!(debug_assertions) || context.members.online().members.is_empty() {
+            return;
+        }
+        for command in context.commands.iter().filter(|command| command.operation().is_some()) {
+            debug_assert!(context.is_online(&command.node), "nobody waits for an operation on a lost node (NODE-32)");
+        }
+    }
 }
