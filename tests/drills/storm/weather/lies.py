@@ -8,7 +8,7 @@ from xml.etree.ElementTree import Element
 
 from .changes import value_in
 from .history import Span
-from .plan import SERVICES
+from .plan import SERVICES, TOKEN
 from .records import Recovery, judge_past
 
 SERVICE = "|".join(SERVICES)
@@ -43,6 +43,16 @@ class Records(Recovery):
 def needless_fencing(r: Records, dice: Random) -> None:
     run, time = r.pick(dice, "daemon")
     r.act(time, r.other(dice, run.node), "fence", f"power reboot {run.node}")
+
+
+def bystander_is_fenced_after_a_short_cut(r: Records, dice: Random) -> None:
+    """The cut heals while corosync regroups, and corosync drops nobody."""
+    run, time = r.pick(dice, "daemon")
+    caller = r.other(dice, run.node)
+    cut_off = dice.choice([node for node in r.nodes if node not in (run.node, caller)])
+    r.add(time - TOKEN - 2, f"{cut_off} fault network-0 begins")
+    r.add(time - 1, f"{cut_off} fault network-0 done")
+    r.act(time, caller, "fence", f"power reboot {run.node}")
 
 
 def needless_restart(r: Records, dice: Random) -> None:
@@ -173,6 +183,7 @@ def configurations_differ(r: Records, dice: Random) -> None:
 # Each lie, and a pattern for the complaint that it must bring.
 LIES: dict[Callable[[Records, Random], None], str] = {
     needless_fencing: r"\[fenced]",
+    bystander_is_fenced_after_a_short_cut: r"\[fenced]",
     needless_restart: r"\[stopped]",
     daemon_gives_up: r"\[daemon]",
     daemon_panics: r"\[daemon]",

@@ -32,11 +32,12 @@ def may_be_fenced(causes: Causes, caller: str, node: str, time: float) -> bool:
     if is_frozen or (causes.lacks_quorum(caller, time) and not is_requested and not gives_up):
         return False
     # If a cut has left neither side a majority, the side that gains one first fences the other. If it heals while
-    # corosync regroups, the new membership may lack any node.
+    # corosync regroups, the new membership may lack any node, so the caller's corosync must have dropped this one.
     for cut in causes.history.find(".*", "fault", "network.*", time - causes.regroup, time):
         is_noticed = len(causes.nodes) > 2 and cut.begin + TOKEN < cut.end < time
         heals_early = cut.end < cut.begin + causes.regroup
-        if is_noticed and (heals_early or causes.may_lack_quorum(node, cut.end, cut.end)):
+        is_dropped = heals_early and causes.history.find(caller, "membership", f"loses {node}", cut.begin, time + LAG)
+        if is_noticed and (is_dropped or causes.may_lack_quorum(node, cut.end, cut.end)):
             return True
     decided = time - LAG / 2 - (HEAD_START if len(causes.nodes) == 2 and node == "n1" else 0)
     for run in causes.history.find(node, "daemon", "runs", time, time):

@@ -30,6 +30,7 @@ class Player:
         self.numbers = itertools.count(1)
         self.tasks: list[Steps] = []
         self.operators = [self.machines.operate(node, self.dice.choice((2, 8, 20))) for node in c.nodes]
+        self.operators += [self.machines.follow_membership(node) for node in c.nodes]
         self.complaints: list[str] = []
 
     def play(self, events: list[Event]) -> None:
