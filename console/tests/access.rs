@@ -203,7 +203,7 @@ fn wrong_options_are_explained() {
 }
 
 #[test]
-fn signals_end_it_quickly() {
+fn signals_end_it_despite_open_requests() {
     let folder = folder();
     // This daemon accepts everybody and never answers.
     let _daemon = UnixListener::bind(folder.path().join("socket")).unwrap();
@@ -212,11 +212,14 @@ fn signals_end_it_quickly() {
         let cookie = console.get(&console.link, &[]).cookies();
         let mut waiting = TcpStream::connect(console.address).unwrap();
         write!(waiting, "GET / HTTP/1.1\r\nHost: x\r\n{cookie}\r\n\r\n").unwrap();
-        std::thread::sleep(Duration::from_millis(200));
-        let start = Instant::now();
+        // The console gives up on the daemon after a while. This request never ends, and is known to have begun.
+        let mut endless = TcpStream::connect(console.address).unwrap();
+        let headers = "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: 9\r\nExpect: 100-continue";
+        write!(endless, "POST /login HTTP/1.1\r\nHost: x\r\n{headers}\r\n\r\n").unwrap();
+        let mut answer = [0; 12];
+        endless.read_exact(&mut answer).unwrap();
+        assert_eq!(&answer, b"HTTP/1.1 100");
         assert_eq!(console.signal(signal), Some(0));
-        // After 8 seconds the console gives up on the daemon, and the request would end by itself.
-        assert!(start.elapsed() < Duration::from_secs(7), "{:?}", start.elapsed());
     }
 }
 

@@ -99,7 +99,7 @@ impl Console {
     /// Ends the console with a signal. Returns its exit status.
     pub fn signal(&mut self, signal: &str) -> Option<i32> {
         pengine_testing::kill(signal, &self.process.id().to_string());
-        self.process.wait().unwrap().code()
+        pengine_testing::wait_for("end of the console", || self.process.try_wait().unwrap()).code()
     }
 }
 

@@ -15,7 +15,6 @@ mod first_run;
 mod monitoring;
 mod other_users;
 mod preflight;
-mod promptness;
 mod real_cluster;
 #[cfg(feature = "remote")]
 mod remote_daemon;

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::os::unix::fs::MetadataExt as _;
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use pengine_controller::core::ExitKind;
@@ -21,6 +21,16 @@ stop) kill "$(cat "$file")"; rm "$file" ;;
 monitor) kill -0 "$(cat "$file")" || exit 7 ;;
 esac
 "#;
+
+/// A watch finds processes by the name of their resource, also those of other tests.
+fn own_name() -> String {
+    format!("db{}", std::process::id())
+}
+
+/// How long to wait in each try. A test can't see when a watch has begun, and a process that is gone by then gives no exit.
+fn pauses() -> impl Iterator<Item = Duration> {
+    (0..8).map(|doublings| Duration::from_millis(500 << doublings))
+}
 
 fn server(bench: &Bench, name: &str, parameter: &str, through: &str) -> Resource {
     bench.script("ocf/resource.d/test/Server", SERVER);
@@ -65,13 +75,21 @@ async fn a_crash_is_told_from_a_clean_exit() {
     if fs::metadata("/proc/self/ns/pid").unwrap().ino() != 0xEFFF_FFFC {
         needs::not_offered("process events, which the kernel sends to no container");
     }
+    let parent_of_orphan = "exec setsid --fork sh -c 'while [ -e /proc/$0 ]; do sleep 0.01; done; grep PPid /proc/$$/status' $$";
+    let orphan = Command::new("sh").args(["-c", parent_of_orphan]).stdout(Stdio::piped()).spawn().and_then(|mut first| {
+        first.wait()?;
+        first.wait_with_output()
+    });
+    if orphan.unwrap().stdout != b"PPid:\t1\n" {
+        needs::not_offered("a session whose orphans become children of init");
+    }
     let mut bench = Bench::new();
     let mut exits = bench.exits();
-    let server = server(&bench, "db", "pidfile", "env");
+    let name = own_name();
+    let server = server(&bench, &name, "pidfile", "env");
     for (signal, expected) in [("KILL", ExitKind::Crash), ("TERM", ExitKind::Clean)] {
-        // The watch may begin too late, or take the process of another test for the server's. So the test may need another try.
         let mut found = None;
-        for pause in [500, 2_000, 8_000].map(Duration::from_millis) {
+        for pause in pauses() {
             bench.expect(&server, "start", 0).await;
             bench.expect(&server.clone().repeated(), "monitor", 0).await;
             sleep(pause).await;
@@ -80,9 +98,9 @@ async fn a_crash_is_told_from_a_clean_exit() {
             let others = "for _ in 1 2 3 4 5; do setsid --fork sleep 0.05; done; sleep 0.2";
             let script =
                 format!("{others}; read -r id <$0; rm $0; kill -{signal} $id; while [ -e /proc/$id ]; do sleep 0.01; done");
-            assert!(Command::new("sh").args(["-c", &script]).arg(bench.path("db")).status().unwrap().success());
+            assert!(Command::new("sh").args(["-c", &script]).arg(bench.path(&name)).status().unwrap().success());
             found = timeout(pause, exits.recv()).await.ok().flatten().map(|exit| exit.kind);
-            if found == Some(expected) {
+            if found.is_some_and(|kind| kind != ExitKind::Unknown) {
                 break;
             }
         }
@@ -95,16 +113,16 @@ async fn a_crash_is_told_from_a_clean_exit() {
 async fn a_watch_outlasts_a_restart_by_hand() {
     let mut bench = Bench::new();
     let mut exits = bench.exits();
-    let server = server(&bench, "db", "pidfile", "env");
+    let name = own_name();
+    let server = server(&bench, &name, "pidfile", "env");
     let by_hand = |action: &str| {
         let mut agent = Command::new(bench.path("ocf/resource.d/test/Server"));
-        agent.arg(action).env("OCF_RESKEY_pidfile", bench.path("db"));
+        agent.arg(action).env("OCF_RESKEY_pidfile", bench.path(&name));
         agent
     };
     let (mut start, mut stop) = (by_hand("start"), by_hand("stop"));
     let mut noticed = 0;
-    // The test can't see when a watch has begun, so it may need further tries.
-    for pause in [1, 2, 4, 8, 16, 32, 64].map(Duration::from_secs) {
+    for pause in pauses().skip(1) {
         assert!(start.status().unwrap().success());
         if noticed == 0 {
             bench.expect(&server.clone().repeated(), "monitor", 0).await;
@@ -127,25 +145,26 @@ async fn a_watch_outlasts_a_restart_by_hand() {
 async fn a_killed_helper_is_no_crash() {
     let mut bench = Bench::new();
     let mut exits = bench.exits();
-    let main = server(&bench, "db", "pidfile", "env");
-    let helper = Resource::new("db", "ocf:test:Server").with("state", bench.path("helper")).with("through", "env");
-    // The test can't see when a watch has begun, so it may need further tries.
-    for pause in [1, 2, 4, 8, 16, 32].map(Duration::from_secs) {
+    let name = own_name();
+    let main = server(&bench, &name, "pidfile", "env");
+    let helper = Resource::new(&name, "ocf:test:Server").with("state", bench.path("helper")).with("through", "env");
+    for pause in pauses().skip(1) {
         bench.expect(&helper, "start", 0).await;
         bench.expect(&main, "start", 0).await;
         bench.expect(&main.clone().repeated(), "monitor", 0).await;
         sleep(pause).await;
         let mut kinds = Vec::new();
-        for file in ["helper", "db"].map(|name| bench.path(name)) {
+        for file in ["helper", &name].map(|name| bench.path(name)) {
             while exits.try_recv().is_ok() {}
             kill_and_bury(&fs::read_to_string(&file).unwrap()).await;
             fs::remove_file(file).unwrap();
             kinds.push(timeout(pause, exits.recv()).await.ok().flatten().map(|exit| exit.kind));
         }
-        // In a container, the status of the main process may be unknown.
-        if let [Some(ExitKind::Clean), Some(ExitKind::Crash | ExitKind::Unknown)] = kinds[..] {
+        if let [Some(of_helper), Some(of_main)] = kinds[..] {
+            // In a container, the status of the main process may be unknown.
+            assert!(matches!((of_helper, of_main), (ExitKind::Clean, ExitKind::Crash | ExitKind::Unknown)), "{kinds:?}");
             return;
         }
     }
-    panic!("the two exits were never told apart");
+    panic!("the two exits were never both noticed");
 }

@@ -2,7 +2,7 @@
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use pengine_testing::kill;
 use pengined::core::{CallEnd, CallResult};
@@ -24,14 +24,12 @@ async fn a_timeout_ends_the_agent_and_its_children() {
     let mut bench = Bench::new();
     let body = "sleep 1000 & echo $! >child; (trap '' TERM; echo stubborn >&2; sleep 1000; sleep 1000) & echo $! >stubborn; wait";
     let slow = agent(&bench, body).within(Duration::from_secs(5));
-    let begun = Instant::now();
     let result = bench.run(&slow, "start").await;
     assert_eq!(
         (result.end, result.exit_status, result.reason.as_str()),
         (CallEnd::TimedOut, 1, "start timed out after 5s and was ended")
     );
     assert!(result.exec_ms >= 5000, "{result:?}");
-    assert!(begun.elapsed() < Duration::from_secs(900));
     for process in ["child", "stubborn"] {
         let pid = fs::read_to_string(bench.path(process)).unwrap();
         eventually("the whole group is gone", || !lives(&pid)).await;

@@ -107,6 +107,11 @@ impl Planner {
     }
 
     async fn attempt(self: Arc<Self>, job: &Job, time_limit: Duration) -> Result<Vec<Vec<u8>>, Failure> {
+        let too_slow = || Failure::Undecided(format!("it takes longer than {} seconds", time_limit.as_secs()));
+        // Otherwise a quick process could answer before the timer is first looked at.
+        if time_limit.is_zero() {
+            return Err(too_slow());
+        }
         let ready = self.state().ready.take().and_then(Worker::alive);
         let mut worker = ready.map_or_else(|| Worker::start(&self.options), Ok)?;
         let (outcome, datagrams) = match timeout(time_limit, worker.work(job)).await {
@@ -115,7 +120,7 @@ impl Planner {
                 let end = timeout(MARGIN, worker.obituary()).await;
                 return Err(Failure::Undecided(format!("its process failed ({})", end.as_deref().unwrap_or("it hangs"))));
             }
-            Err(_) => return Err(Failure::Undecided(format!("it takes longer than {} seconds", time_limit.as_secs()))),
+            Err(_) => return Err(too_slow()),
         };
         if let Outcome::Answer { saved, .. } = &outcome {
             self.state().previous.clone_from(saved);

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use pengine_testing::controller::{Client, Form};
-use pengine_testing::needs;
+use pengine_testing::{needs, wait_for};
 use tempfile::TempDir;
 
 use crate::support::cib::cib;
@@ -40,11 +40,11 @@ impl Original {
 fn the_original_decides_if_the_engine_fails() {
     isolated(|| {
         needs::file(CRM_SIMULATE);
-        for (limit, reason) in [(["--memory-limit", "20"], "memory"), (["--time-limit", "0"], "takes longer than 0 seconds")] {
+        for (limit, reason) in [(["--memory-limit", "1"], "memory"), (["--time-limit", "0"], "takes longer than 0 seconds")] {
             let service = Service::start(&limit);
             let mut client = Client::connect(Form::Compressing).unwrap();
             for number in ["1", "2"] {
-                let plan = client.plan(&cib(3000));
+                let plan = client.plan(&cib(200));
                 assert!(plan.has_operation("r0_start_0"));
                 assert_eq!(plan.attribute("transition_id"), number);
             }
@@ -75,8 +75,7 @@ fn the_original_takes_over_if_nobody_can_decide() {
         let original = Original::new();
         let mut service = Service::start(&[&["--time-limit", "0"], &original.option()[..]].concat());
         let mut client = Client::connect(Form::Compressing).unwrap();
-        // Even in no time, the engine may plan for a small cluster.
-        client.request("pe_calc", &cib(3000));
+        client.request("pe_calc", &cib(1));
         assert_eq!(service.wait().code(), Some(42));
         assert!(service.log().contains("'crm_simulate' is not installed"));
     });
@@ -99,14 +98,15 @@ fn the_original_takes_over_after_several_crashes() {
 fn nothing_is_left_over() {
     isolated(|| {
         let folders = || fs::read_dir("/dev/shm").unwrap().count();
+        let wait_until_empty = || wait_for("empty /dev/shm", || (folders() == 0).then_some(()));
         let mut service = Service::start(&[]);
         let client = Client::connect(Form::Compressing).unwrap();
         assert_ne!(folders(), 0);
         drop(client);
-        while folders() != 0 {}
+        wait_until_empty();
         let _client = Client::connect(Form::Compressing).unwrap();
         service.restart_after_crash();
-        while folders() != 0 {}
+        wait_until_empty();
         let _client = Client::connect(Form::Compressing).unwrap();
         assert_eq!(service.terminate().code(), Some(0));
         assert_eq!(folders(), 0);

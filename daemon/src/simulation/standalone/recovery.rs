@@ -49,6 +49,20 @@ fn the_first_failures_are_recovered_from_at_once() {
 }
 
 #[test]
+fn recovery_begins_at_once() {
+    let mut world = Alone::new(WEB, "");
+    world.run_for(5_000);
+    world.kill("web");
+    world.run_for(11_000);
+    let calls = &world.world.all_calls;
+    let failure = calls.iter().filter(|call| call.action == "monitor").find_map(|call| call.ended.filter(|end| end.status != 0));
+    let stop = calls.iter().find(|call| call.action == "stop").unwrap();
+    let start = calls.iter().rfind(|call| call.action == "start").unwrap();
+    assert_eq!(stop.began_ms, failure.unwrap().at_ms);
+    assert_eq!(start.began_ms, stop.ended.unwrap().at_ms);
+}
+
+#[test]
 fn the_daemon_ends_though_a_service_fails_after_each_start() {
     let mut world = Alone::new(WEB, "");
     world.run_for(5_000);
