@@ -3,6 +3,9 @@
 //! The bytes are a mark, a checksum, and two values in CBOR. The first one is the same in all releases: a stamp that ends with the number
 //! of the format, and the configuration as text. The second one is the state, in that format.
 //! Since format 8, it is compressed with deflate.
+//!
+//! The code that writes and reads the state is 40 % of this crate's, and no program of ours calls it. `#[inline]` leaves it to the callers
+//! to compile it.
 
 mod fields;
 mod format_2;
@@ -27,6 +30,7 @@ const FORMAT: u32 = 8;
 impl Controller {
     /// All that the controller knows, with its open jobs and timers. This includes the parameters of resources, so it may have passwords.
     #[must_use]
+    #[inline]
     pub fn save(&self) -> Vec<u8> {
         let mut body = Vec::new();
         // Writing into memory can't fail.
@@ -45,6 +49,7 @@ impl Controller {
     /// # Errors
     ///
     /// The bytes are damaged, or a newer release has saved them in a format that this one doesn't know.
+    #[inline]
     pub fn resume(saved: &[u8], now: Time) -> Result<Self, Error> {
         let state = read_state(saved)?;
         Ok(Self { state: State { clock: state.clock.resumed_at(now), ..state } })
@@ -56,6 +61,7 @@ impl Controller {
     /// # Errors
     ///
     /// Those of [`Self::resume`].
+    #[inline]
     pub fn restore(saved: &[u8], now: Time) -> Result<Self, Error> {
         let state = read_state(saved)?;
         Ok(Self { state: State { clock: state.clock.continued_at(now), ..state } })
@@ -73,6 +79,7 @@ impl Controller {
     }
 }
 
+#[inline]
 fn read_state(saved: &[u8]) -> Result<State, Error> {
     ciborium::from_reader(&*present_state(saved)?).map_err(|_| Error::Damaged)
 }
