@@ -245,7 +245,8 @@ fn the_library_and_the_program_use_nothing_of_the_daemon() {
 
 #[test]
 fn no_crate_has_a_circle_of_modules() {
-    for folder in packages().keys() {
+    // That package has the sources of the engine.
+    for folder in packages().keys().filter(|folder| *folder != "tests/units") {
         assert_eq!(tangled_modules(&root().join(folder).join("src")), [""; 0], "in {folder}");
     }
 }

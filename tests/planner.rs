@@ -72,7 +72,7 @@ fn a_changed_resource_is_planned_alone() -> Result<(), Failed> {
         // The first one stops a resource, and the second one adds a new one.
         let steps = [0, 4].into_iter().flat_map(|choice| [Step::Configure(choice), Step::CarryOut]);
         assert_eq!(partial_plans_on_walk(cib.clone(), &settings, steps)?, 2, "{kind:?}");
-        (0..4).try_for_each(|seed| check(cib.clone(), &settings, seed * STEPS))?;
+        (0..4).step_by(pengine_testing::sample::step()).try_for_each(|seed| check(cib.clone(), &settings, seed * STEPS))?;
     }
     Ok(())
 }
@@ -84,7 +84,7 @@ fn recorded_inputs() -> Result<(), Failed> {
     let mut files: Vec<_> =
         fs::read_dir(folder.join("xml"))?.map(|file| file.map(|file| file.path())).collect::<Result<_, _>>()?;
     files.sort();
-    for (at, file) in files.iter().enumerate().step_by(RECORDED) {
+    for (at, file) in files.iter().enumerate().step_by(RECORDED * pengine_testing::sample::step()) {
         let Ok(cib) = Cib::parse(fs::read_to_string(file)?) else { continue };
         let settings = Settings { now: EffectiveTime::of(&cib, None, REAL_NOW).now, ..Settings::default() };
         if let Err(difference) = check(cib, &settings, at) {

@@ -50,7 +50,8 @@ fn libraries_without_a_test_program_have_no_tests() {
     for manifest in files(root(), "toml") {
         let text = fs::read_to_string(&manifest).unwrap();
         let library = text.split("\n\n").find(|table| table.starts_with("[lib]")).unwrap_or_default();
-        if library.lines().any(|line| line == "test = false") {
+        // The package in `tests/units` runs those of the engine.
+        if library.lines().any(|line| line == "test = false") && !manifest.ends_with("pengine/engine/Cargo.toml") {
             for file in files(&manifest.with_file_name("src"), "rs") {
                 let has_tests = contains(&file, "#[test]") || contains(&file, "#[tokio::test");
                 assert!(!has_tests, "{} has tests: remove 'test = false' from {}", file.display(), manifest.display());

@@ -110,8 +110,9 @@ fn we_refuse_a_recorded_input_that_cibadmin_accepts_only_for_a_listed_reason() {
     needs::programs(&["cibadmin"]);
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
     let mut others = Vec::new();
-    for file in fs::read_dir(recorded_cases().join("xml")).unwrap() {
-        let path = file.unwrap().path();
+    let mut files: Vec<_> = fs::read_dir(recorded_cases().join("xml")).unwrap().map(|file| file.unwrap().path()).collect();
+    files.sort();
+    for path in files.into_iter().step_by(pengine_testing::sample::step()) {
         let xml = fs::read_to_string(&path).unwrap();
         let Some(refusal) = our_refusal(&xml).filter(|_| cibadmin_accepts(&xml)) else { continue };
         println!("{}: {refusal}", path.display());

@@ -143,7 +143,7 @@ fn repeated_crashes_lose_no_change_and_start_nothing_twice() {
         Expected { number: Known { acknowledged: 0, asked: None }, moody_runs: Known { acknowledged: true, asked: None } };
     home.start(&OPTIONS).status_with_running(&[STEADY, MOODY]);
     let steady = home.process_of(STEADY);
-    for round in 0..ROUNDS {
+    for round in 0..pengine_testing::sample::of(ROUNDS) {
         work_until_killed(home.start(&OPTIONS), &mut expected, &mut random);
         assert_eq!(home.processes_of(STEADY), [steady], "after round {round}");
         if round % REST == REST - 1 {

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use pengine_testing::needs;
+use pengine_testing::{needs, sample};
 
 /// A cluster of one node, in a schema that older Pacemakers know, too.
 const CLUSTER: &str = r#"<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.2" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
@@ -110,10 +110,14 @@ fn commands_remove_each_obstacle(tool: &str) {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("cib.xml");
     let mut wrong = Vec::new();
-    for cluster in obstacles() {
+    for (number, cluster) in obstacles().into_iter().enumerate() {
         fs::write(&file, &cluster).unwrap();
         let before = explain("web", &file, tool);
         assert!(!suggested(&before).is_empty(), "{before}\n{cluster}");
+        // These programs take most of a second to start.
+        if number % sample::step() != 0 {
+            continue;
+        }
         // That one looks for the node in the network.
         for commands in suggested(&before).into_iter().filter(|commands| !commands.contains("crm node online")) {
             fs::write(&file, &cluster).unwrap();
@@ -155,18 +159,24 @@ fn commands_that_need_a_running_cluster_follow_their_help() {
         ("lost-node-not-in-host-map", "web", "stonith_admin --confirm oak.example.com", "--confirm="),
         ("no-fence-device", "shop-ip", "pcs stonith list", "list [filter]"),
         ("no-fence-device", "shop-ip", "crm ra list stonith", "list <class>"),
-        ("guest-migrates-from-standby", "desktop", "crm node online kvm2", "<node>"),
+        ("guest-migrates-from-standby", "desktop", "crm node online kvm2", "online [--all | <node>"),
     ];
+    let output_of = |script: &str| {
+        let output = Command::new("sh").args(["-c", script]).stdin(Stdio::null()).output().unwrap();
+        String::from_utf8(output.stdout).unwrap()
+    };
+    let subject = |command: &str| command.split(' ').skip(1).take(2).collect::<Vec<_>>().join(" ");
+    // crmsh takes seconds to load its help, so one call answers all.
+    let of_crm = cases.iter().filter(|case| case.2.starts_with("crm ")).map(|case| format!("help {}\n", subject(case.2)));
+    let help_of_crm = output_of(&format!("echo '{}' | crm -f -", of_crm.collect::<String>()));
     for (name, resource, command, usage) in cases {
-        let words: Vec<&str> = command.split(' ').collect();
-        let (tool, help) = match words[0] {
-            "pcs" => ("pcs", vec![words[1], words[2], "--help"]),
-            "crm" => ("crm", vec!["help", words[1], words[2]]),
-            _ => ("crm", vec!["--help-all"]),
+        let (tool, help) = match command.split(' ').next().unwrap() {
+            "pcs" => ("pcs", output_of(&format!("pcs {} --help", subject(command)))),
+            "crm" => ("crm", help_of_crm.clone()),
+            program => ("crm", output_of(&format!("{program} --help-all"))),
         };
         let text = explain(resource, &Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/answers/{name}.xml")), tool);
         assert!(text.contains(command), "{command}: {text}");
-        let output = Command::new(words[0]).args(help).stdin(Stdio::null()).output().unwrap();
-        assert!(String::from_utf8_lossy(&output.stdout).contains(usage), "{command}: {output:?}");
+        assert!(help.contains(usage), "{command}: {help}");
     }
 }

@@ -4,7 +4,7 @@ use std::thread;
 
 use pengine::agent::{AgentClass, AgentFinding, AgentMetadata, AgentName, check};
 use pengine_host::agents::{Agent, AgentFolders, Class, MetadataError};
-use pengine_testing::needs;
+use pengine_testing::{needs, sample};
 
 #[test]
 fn resource_agents_are_understood() {
@@ -23,6 +23,7 @@ fn fence_agents_are_understood() {
 }
 
 fn assert_understood(class: Class, agents: Vec<AgentName>) {
+    let agents: Vec<AgentName> = agents.into_iter().step_by(sample::step()).collect();
     assert!(!agents.is_empty());
     let problems_of = |part: &[AgentName]| part.iter().filter_map(|agent| misunderstanding(class, agent)).collect::<Vec<_>>();
     // Most of the time goes into waiting for agents to start.

@@ -12,6 +12,7 @@ use pengine::config::Config;
 use pengine::{Cib, Settings};
 use pengine_controller::Time;
 use pengine_testing::plots::{LARGE, Plot};
+use pengine_testing::sample;
 
 use world::World;
 
@@ -117,8 +118,8 @@ fn judge(seed: u64, differences: &mut Vec<String>) -> Vec<Row> {
 
 #[test]
 fn each_row_is_what_the_cluster_does() {
-    let clusters = std::env::var("PENGINE_AUDITS").map_or(CLUSTERS, |number| number.parse().unwrap());
-    let chosen = std::env::var("PENGINE_SEED").ok().map(|seed| seed.parse::<u64>().unwrap());
+    let clusters = sample::count("PENGINE_AUDITS", CLUSTERS);
+    let chosen = sample::number_in("PENGINE_SEED");
     let mut differences = Vec::new();
     let rows: Vec<Row> =
         chosen.map_or(0..clusters, |seed| seed..seed + 1).flat_map(|seed| judge(seed, &mut differences)).collect();
@@ -126,7 +127,7 @@ fn each_row_is_what_the_cluster_does() {
     assert!(differences.is_empty(), "{summary}");
     for kind in ["survives", "lost", "no primary", "on ", "moves", "restarts"] {
         let is_covered = rows.iter().flat_map(Row::values).flatten().any(|fact| fact.starts_with(kind));
-        assert!(is_covered || chosen.is_some(), "no row has '{kind}'");
+        assert!(is_covered || chosen.is_some() || clusters < CLUSTERS, "no row has '{kind}'");
     }
     println!("{summary}");
 }

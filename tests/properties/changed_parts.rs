@@ -58,7 +58,8 @@ fn cib(pieces: &[String], is_symmetric: bool) -> Cib {
 #[test]
 fn the_changed_parts_have_an_error_whenever_the_whole_change_has_one() {
     let (mut random, mut errors_in_parts) = (fastrand::Rng::with_seed(78), 0);
-    for _ in 0..4000 {
+    let changes = pengine_testing::sample::of(4000);
+    for _ in 0..changes {
         let mut pieces: Vec<String> = (0..2 * PLACES).map(|place| piece(&mut random, place)).collect();
         let is_symmetric = random.bool();
         let before = cib(&pieces, is_symmetric);
@@ -71,8 +72,8 @@ fn the_changed_parts_have_an_error_whenever_the_whole_change_has_one() {
         let whole = [before.to_xml(), after.to_xml()];
         if has_error(&whole) {
             assert!(has_error(&parts), "{}\n{}", whole[0], whole[1]);
-            errors_in_parts += usize::from(parts[1].matches('<').count() + 1 < whole[1].matches('<').count());
+            errors_in_parts += u64::from(parts[1].matches('<').count() + 1 < whole[1].matches('<').count());
         }
     }
-    assert!(errors_in_parts > 50, "{errors_in_parts}");
+    assert!(errors_in_parts * 80 > changes, "{errors_in_parts}");
 }

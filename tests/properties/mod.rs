@@ -35,6 +35,11 @@ fn config(cases: u32) -> Config {
     crate::repeatable::config(cases, Some("properties/regressions.txt"))
 }
 
+/// The same for a property that takes seconds for some of the clusters in `regressions.txt`. Only a thorough run begins with those.
+fn dear_config(cases: u32) -> Config {
+    if pengine_testing::sample::is_thorough() { config(cases) } else { crate::repeatable::config(cases, None) }
+}
+
 fn parse(text: &str) -> Cib {
     Cib::parse(text).expect("the generated cluster is a CIB")
 }

@@ -13,7 +13,7 @@ use proptest::test_runner::TestRunner;
 
 use super::loose_cluster::{clusters_with_capacities, loose_clusters};
 use super::random_cluster::clusters;
-use super::{config, parse, settings};
+use super::{config, dear_config, parse, settings};
 
 /// This changes nothing. But with a rule outside the constraints, an audit reads and plans everything for each scenario.
 const RULE: &str = "<alerts><alert id='alert' path='/bin/true'><meta_attributes id='alert-meta'><rule id='alert-rule'/>\
@@ -29,7 +29,7 @@ fn failures_of_services(text: &str) -> Vec<ScenarioReport> {
 }
 
 proptest! {
-    #![proptest_config(config(48))]
+    #![proptest_config(dear_config(48))]
 
     #[test]
     fn a_planner_decides_as_a_whole_plan(text in texts(), numbers in vec(0..1_usize << 24, 0..60)) {
@@ -42,7 +42,7 @@ proptest! {
 
 #[test]
 fn a_planner_decides_as_a_whole_plan_with_capacities() {
-    let config = config(24);
+    let config = dear_config(24);
     let (clusters, partial_plans) = (config.cases as usize, Cell::new(0));
     let walks = (clusters_with_capacities(), vec(0..1_usize << 24, 0..60));
     let result = TestRunner::new(config).run(&walks, |(text, numbers)| {
@@ -56,7 +56,7 @@ fn a_planner_decides_as_a_whole_plan_with_capacities() {
 }
 
 proptest! {
-    #![proptest_config(config(4))]
+    #![proptest_config(dear_config(4))]
 
     #[test]
     fn an_audit_finds_what_whole_plans_find_with_capacities(text in clusters_with_capacities()) {
@@ -65,7 +65,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(config(12))]
+    #![proptest_config(dear_config(12))]
 
     #[test]
     fn an_audit_finds_what_whole_plans_find(text in texts()) {
@@ -89,7 +89,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(config(24))]
+    #![proptest_config(dear_config(24))]
 
     #[test]
     fn a_preference_is_tried_as_with_whole_plans(text in texts()) {

@@ -1,5 +1,7 @@
 //! What `explain` advises has the effect that it promises, stops nothing else, and cuts no dependency.
 
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+
 use pengine::Cib;
 use pengine::audit::Audit;
 use pengine::cib::ElementRef;
@@ -8,7 +10,7 @@ use pengine_controller::scenario::Question;
 use proptest::prelude::*;
 
 use super::random_cluster::clusters;
-use super::{config, parse, settings};
+use super::{dear_config, parse, settings};
 
 /// The constraints that make resources depend on each other or on tickets, as text.
 fn dependencies(cib: &Cib) -> Vec<String> {
@@ -35,8 +37,21 @@ fn services_at_rest(cib: &Cib) -> Vec<String> {
     Audit::begin(cib, &settings()).report(Vec::new()).services
 }
 
+/// Whether an expectation holds. The parts of a bundle are no subjects of expectations, so none about them does.
+fn holds(cib: &Cib, expectation: &str) -> bool {
+    /// The search for a change begins only if the expectation fails, and takes a hundred times as long as the verdict.
+    struct SearchHasBegun;
+    let end_search = |_, _| resume_unwind(Box::new(SearchHasBegun));
+    let ask = || Question::default().expect(expectation).answer_with_progress(cib, &settings(), end_search);
+    match catch_unwind(AssertUnwindSafe(ask)) {
+        Ok(answer) => answer.is_ok_and(|answer| answer.holds),
+        Err(payload) if payload.is::<SearchHasBegun>() => false,
+        Err(panic) => resume_unwind(panic),
+    }
+}
+
 proptest! {
-    #![proptest_config(config(48))]
+    #![proptest_config(dear_config(48))]
 
     #[test]
     fn remedies_do_what_they_promise(cluster in clusters()) {
@@ -55,9 +70,7 @@ proptest! {
                 let is_needed = |service: &&String| !is_device(&cib, service) && !has_failed_stop(&cib, service);
                 prop_assert!(before.iter().filter(is_needed).all(|service| after.contains(service)), "{:?} stops {:?}", remedy, before);
                 if let Some(Part { resource, assigned_to: Some(node), .. }) = &remedy.effect {
-                    let answer = Question::default().expect(&format!("{resource} not on {node}")).answer(&changed, &settings);
-                    // The parts of a bundle are no subjects of expectations.
-                    prop_assert!(!answer.is_ok_and(|answer| answer.holds), "{:?}", remedy);
+                    prop_assert!(!holds(&changed, &format!("{resource} not on {node}")), "{:?}", remedy);
                 }
             }
         }

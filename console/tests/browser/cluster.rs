@@ -1,12 +1,12 @@
 //! A practice cluster with a console of its own.
 
 use std::path::Path;
-use std::time::Duration;
 
 use pengine::Cib;
 use pengine_control::{Change, Client, ClusterStatus, Reply, Request, TransitionState, Version};
 use pengine_testing::browser::Page;
 use pengine_testing::browser::{RUNTIME, with_browser};
+use pengine_testing::wait_for;
 use tempfile::TempDir;
 use tokio::sync::oneshot;
 
@@ -37,9 +37,7 @@ impl Cluster {
         let is_ready = |status: &ClusterStatus| {
             status.transition.state == TransitionState::Idle && status.resources.iter().any(|service| service.node.is_some())
         };
-        while !cluster.status().as_ref().is_some_and(is_ready) {
-            std::thread::sleep(Duration::from_millis(20));
-        }
+        wait_for("running services", || cluster.status().filter(is_ready));
         cluster
     }
 

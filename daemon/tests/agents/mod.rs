@@ -13,7 +13,7 @@ use crate::support::{Home, is_idle, wait_for};
 use cases::{CASES, Case, NOT_TRIED, PROMOTABLE};
 use pengine_control::{Change, CibChange, ClusterStatus, Reply, Request};
 use pengine_testing::namespace::Namespace;
-use pengine_testing::needs;
+use pengine_testing::{needs, sample};
 use rustix::process::Signal;
 
 const SERVICES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/agents/services");
@@ -122,7 +122,11 @@ fn no_agent_is_left_out() {
 #[test]
 fn agents_of_debian() {
     let (home, namespace) = machine();
-    let cases: Vec<&Case> = CASES.iter().filter(|case| make_ready(case, &home, &namespace).is_ok()).collect();
+    // The test looks at the output of one agent, and needs one that can reload.
+    let is_tried =
+        |number: usize, case: &Case| number.is_multiple_of(sample::step()) || ["IPaddr2", "Dummy"].contains(&case.agent);
+    let tried = CASES.iter().enumerate().filter_map(|(number, case)| is_tried(number, case).then_some(case));
+    let cases: Vec<&Case> = tried.filter(|case| make_ready(case, &home, &namespace).is_ok()).collect();
     tell_of_others();
     let resources: String = cases.iter().map(|case| primitive(case, &home)).collect();
     fs::write(home.cib(), crate::support::cib_of(&[]).replace("<resources>", &format!("<resources>{resources}"))).unwrap();

@@ -37,7 +37,9 @@ fn agents() -> Vec<PathBuf> {
         // The daemon itself does what 'fence_watchdog' stands for.
         name.starts_with("fence_") && name != ASKS_A_PERSON && name != "fence_watchdog"
     };
-    files.filter(is_agent).collect()
+    let mut agents: Vec<PathBuf> = files.filter(is_agent).collect();
+    agents.sort();
+    agents.into_iter().step_by(pengine_testing::sample::step()).collect()
 }
 
 /// Asks an agent for its meta-data.

@@ -11,7 +11,7 @@ mod parameters;
 mod site;
 
 use std::ops::RangeInclusive;
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, Instant};
 
 use machine::name;
 use pengine_control::{AgentAnswer, AgentRequest, Change, ClusterStatus, Lifetime, NodeChange, Reply, Request, TransitionState};
@@ -100,7 +100,7 @@ fn outage(site: &Site, what: &str, cuts: RangeInclusive<u32>, act: impl Fn(u32))
     let rounds = rounds();
     let (mut outages, mut agents) = (Vec::new(), Vec::new());
     for _ in 0..rounds {
-        let (begin, logged, before) = (SystemTime::now(), site.logged(), site.cuts());
+        let (begin, logged, before) = (Instant::now(), site.logged(), site.cuts());
         act(site.active());
         std::thread::sleep(Duration::from_millis(500));
         crate::support::wait_for("power that is cut", || (site.cuts() >= before + cuts.start()).then_some(()));
@@ -108,7 +108,7 @@ fn outage(site: &Site, what: &str, cuts: RangeInclusive<u32>, act: impl Fn(u32))
         assert!(site.is_complete(), "{what}");
         assert!(crate::support::wait_for("page", || site.page()).starts_with('n'));
         std::thread::sleep(Duration::from_millis(200));
-        outages.push(site.outage(begin));
+        outages.push(site.visitor.outage(begin));
         agents.push(site.agents(&logged));
         assert_eq!(site.complaints(), [""; 0], "{what}");
         assert!(cuts.contains(&(site.cuts() - before)), "{what}: power was cut {} times", site.cuts() - before);

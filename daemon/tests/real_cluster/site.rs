@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread::{self, JoinHandle, sleep};
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, Instant};
 
 use pengine_control::{Change, ClusterStatus, Lifetime, NodeChange, Reply, Request};
 use pengine_testing::namespace::Namespace;
+use pengine_testing::visitor::Visitor;
 use tempfile::TempDir;
 
 use super::machine::{Deeds, Machine, ask, name, status};
@@ -46,7 +46,7 @@ struct Shared {
 pub struct Site {
     shared: Arc<Shared>,
     threads: Vec<JoinHandle<()>>,
-    client: Child,
+    pub visitor: Visitor,
 }
 
 impl Site {
@@ -60,7 +60,7 @@ impl Site {
         fs::write(folder.path().join("cib.xml"), configuration).unwrap();
         let mut all: BTreeMap<u32, Machine> = (1..=machines).map(|id| (id, Machine::new(folder.path(), id, machines))).collect();
         all.values_mut().for_each(|machine| machine.switch_on(&hub));
-        let client = client(&hub, &folder);
+        let visitor = Visitor::start(&hub, Duration::from_millis(500), Duration::from_millis(500));
         let shared = Shared {
             machines: Mutex::new(all),
             hub,
@@ -77,7 +77,7 @@ impl Site {
             let shared = Arc::clone(&shared);
             thread::spawn(move || job(&shared))
         };
-        Self { threads: jobs.map(start).into(), shared, client }
+        Self { threads: jobs.map(start).into(), shared, visitor }
     }
 
     /// The machines.
@@ -181,20 +181,6 @@ impl Site {
         Duration::from_millis(text.rsplit('=').next().unwrap().trim().parse().unwrap())
     }
 
-    /// The longest time without a page since that moment.
-    pub fn outage(&self, since: SystemTime) -> Duration {
-        let since = since.duration_since(UNIX_EPOCH).unwrap().as_millis();
-        let text = fs::read_to_string(self.shared.folder.path().join("pages")).unwrap();
-        let fetched = text.lines().filter_map(|line| line.split_once(' ')).filter_map(|(at, _)| at.parse::<u128>().ok());
-        let mut last = since;
-        let mut longest = 0;
-        for at in fetched.filter(|at| *at >= since) {
-            longest = longest.max(at - last);
-            last = at;
-        }
-        Duration::from_millis(u64::try_from(longest).unwrap())
-    }
-
     /// The page, as the client gets it.
     pub fn page(&self) -> Option<String> {
         self.shared.hub.run("curl --silent --fail --max-time 1 http://192.168.1.8/")
@@ -228,25 +214,12 @@ impl Drop for Site {
         for thread in self.threads.drain(..) {
             let _ = thread.join();
         }
-        let _ = self.client.kill();
-        let _ = self.client.wait();
         if thread::panicking() {
             for machine in self.machines().values() {
                 eprintln!("== {}\n{}\n-- corosync\n{}", name(machine.id), machine.log(), machine.corosync_log());
             }
         }
     }
-}
-
-/// Fetches the page all the time, and records when that succeeds.
-fn client(hub: &Namespace, folder: &TempDir) -> Child {
-    let words = hub.entrance();
-    let fetch = "curl --silent --fail --max-time 0.5 http://192.168.1.8/";
-    let command = format!(
-        "while sleep 0.05; do page=$({fetch}) && echo \"$(date +%s%3N) $page\"; done >>{}/pages 2>/dev/null",
-        folder.path().display()
-    );
-    Command::new(&words[0]).args(&words[1..]).args(["sh", "-c", &command]).stdin(Stdio::null()).spawn().unwrap()
 }
 
 impl Shared {

@@ -180,7 +180,7 @@ fn touches(work: &Work, node: &str) -> bool {
 
 #[test]
 fn a_restored_controller_goes_on_in_the_same_way_and_does_no_harm() {
-    let lives = std::env::var("PENGINE_LIVES").map_or(LIVES, |number| number.parse().unwrap());
+    let lives = pengine_testing::sample::count("PENGINE_LIVES", LIVES);
     for seed in 0..lives {
         println!("seed {seed}");
         let mut life = Life::new(seed);

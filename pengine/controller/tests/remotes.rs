@@ -216,7 +216,7 @@ fn a_saved_controller_keeps_its_connections() {
 
 #[test]
 fn random_faults_never_disturb_a_healthy_remote_node() {
-    let lives = std::env::var("PENGINE_LIVES").map_or(10, |count| count.parse().unwrap());
+    let lives = pengine_testing::sample::count("PENGINE_LIVES", 10);
     for seed in 0..lives {
         let mut life = Life::new(seed);
         for _ in 0..12 {

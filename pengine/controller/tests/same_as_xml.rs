@@ -161,7 +161,8 @@ impl Twins {
 #[test]
 fn types_and_xml_give_the_same_plan() {
     let mut compared = 0;
-    for seed in 0..SEEDS {
+    let seeds = pengine_testing::sample::of(SEEDS);
+    for seed in 0..seeds {
         let typed = Config::builder().fencing(Fencing::Off).without_quorum(NoQuorum::Freeze).strategy(Strategy::Packed);
         let (resources, constraints, names, primitives) = Default::default();
         let mut twins = Twins { chance: Rng::with_seed(seed), typed, resources, constraints, names, primitives };
@@ -191,5 +192,5 @@ fn types_and_xml_give_the_same_plan() {
         assert_eq!(typed, written, "seed {seed}");
         compared += u64::from(typed.is_some());
     }
-    assert!(compared > SEEDS / 2, "only {compared} configurations had no error");
+    assert!(compared > seeds / 2, "only {compared} configurations had no error");
 }

@@ -1,6 +1,8 @@
 //! Three machines that fence each other.
 
-use std::time::SystemTime;
+use std::time::Instant;
+
+use pengine_testing::sample::is_thorough;
 
 use super::configuration::{cib, clones, flag, power_switch, web_service};
 use super::machine::Scheduler;
@@ -35,19 +37,20 @@ fn machines_are_killed(site: &Site) {
     for (what, decides) in [("machine with the service", false), ("machine that decides", true)] {
         let status = site.status_when("web service", |status| server(status).is_some() && status.deciding().is_some());
         let node = if decides { status.deciding() } else { server(&status) }.unwrap();
-        let (begin, cuts) = (SystemTime::now(), site.cuts());
+        let (begin, cuts) = (Instant::now(), site.cuts());
         site.switch_off(node);
         super::wait_for("fencing", || (site.cuts() > cuts).then_some(()));
         settle(site, what);
         assert_eq!(site.cuts(), cuts + 1, "{what}");
-        println!("{what} killed: {:.1?} without the page at worst", site.outage(begin).1);
+        println!("{what} killed: {:.1?} without the page at worst", site.visitor.outage(begin));
     }
 }
 
 /// The scheduler is killed again and again while services move. That may lead to fencing (SVC-5).
 fn schedulers_are_killed(site: &Site) {
     let cuts = site.cuts();
-    for (round, pause) in [0.0, 0.05, 0.2, 0.5, 1.0].into_iter().enumerate() {
+    let pauses: &[f64] = if is_thorough() { &[0.0, 0.05, 0.2, 0.5, 1.0] } else { &[0.2] };
+    for (round, &pause) in pauses.iter().enumerate() {
         let node = format!("n{}", round % 3 + 1);
         site.run(&format!("crm_standby --node {node} --update on"));
         std::thread::sleep(std::time::Duration::from_secs_f64(pause));
@@ -56,7 +59,7 @@ fn schedulers_are_killed(site: &Site) {
         site.run(&format!("crm_standby --node {node} --delete"));
         settle(site, "scheduler killed during a transition");
     }
-    println!("scheduler killed 5 times during transitions: {} machines were fenced", site.cuts() - cuts);
+    println!("scheduler killed {} times during transitions: {} machines were fenced", pauses.len(), site.cuts() - cuts);
 }
 
 /// The scheduler is killed while the controller waits for its plan. The controller must notice.

@@ -15,11 +15,6 @@ use pengine_testing::{needs, wait_for};
 use machine::Scheduler;
 use site::Site;
 
-/// A number from an environment variable.
-fn number(variable: &str, default: usize) -> usize {
-    std::env::var(variable).ok().and_then(|text| text.parse().ok()).unwrap_or(default)
-}
-
 /// A site with machines that start.
 fn site(machines: u32, scheduler: Scheduler, configuration: &str) -> Site {
     needs::file(machine::PLACE);

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread::{self, JoinHandle, sleep};
-use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, Instant};
 
 use pengine_testing::namespace::Namespace;
+use pengine_testing::visitor::Visitor;
 use tempfile::TempDir;
 
 use super::machine::{Machine, Scheduler, name, run};
@@ -19,7 +19,7 @@ use super::wait_for;
 const OFF: Duration = Duration::from_secs(8);
 
 /// How long to wait before asking for the state again.
-const POLL_INTERVAL: Duration = Duration::from_millis(100);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// What all threads share.
 struct Shared {
@@ -35,7 +35,7 @@ struct Shared {
 pub struct Site {
     shared: Arc<Shared>,
     power: Option<JoinHandle<()>>,
-    client: Child,
+    pub visitor: Visitor,
 }
 
 impl Site {
@@ -50,13 +50,14 @@ impl Site {
         let machine = |id| (id, Machine::new(folder.path(), id, machines, scheduler));
         let mut all: BTreeMap<u32, Machine> = (1..=machines).map(machine).collect();
         all.values_mut().for_each(|machine| machine.switch_on(&hub));
-        let client = client(&hub, &folder);
+        // A busy machine must not look like a missing service.
+        let visitor = Visitor::start(&hub, Duration::from_secs(10), Duration::from_secs(60));
         let shared = Arc::new(Shared { machines: Mutex::new(all), hub, folder, cuts: Mutex::new(0), is_over: Mutex::new(false) });
         let power = thread::spawn({
             let shared = Arc::clone(&shared);
             move || shared.cut_power()
         });
-        Self { shared, power: Some(power), client }
+        Self { shared, power: Some(power), visitor }
     }
 
     /// The machines.
@@ -92,8 +93,8 @@ impl Site {
         wait_for(what, || {
             sleep(POLL_INTERVAL);
             let entrances: Vec<_> = self.machines().values().filter_map(Machine::entrance).collect();
-            let answers = entrances.iter().filter_map(|entrance| Status::parse(&run(entrance, command).ok()?));
-            answers.into_iter().find(|status| condition(status))
+            let mut answers = entrances.iter().filter_map(|entrance| Status::parse(&run(entrance, command).ok()?));
+            answers.find(|status| condition(status))
         })
     }
 
@@ -156,24 +157,6 @@ impl Site {
         *self.shared.cuts.lock().unwrap()
     }
 
-    /// How often the client didn't get the page since that moment, and the longest time without it.
-    pub fn outage(&self, since: SystemTime) -> (usize, Duration) {
-        let since = since.duration_since(UNIX_EPOCH).unwrap().as_millis();
-        let text = fs::read_to_string(self.shared.folder.path().join("pages")).unwrap();
-        let tries =
-            text.lines().filter_map(|line| line.split_once(' ')).filter_map(|(at, page)| Some((at.parse::<u128>().ok()?, page)));
-        let (mut misses, mut last, mut longest) = (0, since, 0);
-        for (at, page) in tries.filter(|(at, _)| *at >= since) {
-            longest = longest.max(at - last);
-            if page.is_empty() {
-                misses += 1;
-            } else {
-                last = at;
-            }
-        }
-        (misses, Duration::from_millis(u64::try_from(longest).unwrap()))
-    }
-
     /// The page, as the client gets it.
     pub fn page(&self) -> Option<String> {
         self.shared.hub.run("curl --silent --fail --max-time 1 http://192.168.1.8/")
@@ -195,27 +178,12 @@ impl Drop for Site {
         }
         self.machines().values_mut().for_each(Machine::switch_off);
         let _ = self.power.take().unwrap().join();
-        let _ = self.client.kill();
-        let _ = self.client.wait();
     }
 }
 
 /// The number of a machine.
 fn id(name: &str) -> u32 {
     name.trim_start_matches('n').parse().unwrap()
-}
-
-/// Fetches the page all the time, and records when that succeeds or fails.
-fn client(hub: &Namespace, folder: &TempDir) -> Child {
-    let words = hub.entrance();
-    let fetch = "curl --silent --fail --connect-timeout 1 --max-time 10 http://192.168.1.8/";
-    // It ends with the test, even if that is killed.
-    let command = format!(
-        "while sleep 0.05 && kill -0 {}; do page=$({fetch}); echo \"$(date +%s%3N) $page\"; done >>{}/pages 2>/dev/null",
-        std::process::id(),
-        folder.path().display()
-    );
-    Command::new(&words[0]).args(&words[1..]).args(["sh", "-c", &command]).stdin(Stdio::null()).spawn().unwrap()
 }
 
 impl Shared {
@@ -240,7 +208,7 @@ impl Shared {
                     machine.switch_on(&self.hub);
                 }
             }
-            sleep(Duration::from_millis(10));
+            sleep(Duration::from_millis(50));
         }
     }
 }

@@ -2,10 +2,10 @@
 //! `PENGINE_SEED=N` takes another way.
 
 use fastrand::Rng;
+use pengine_testing::sample;
 
 use super::configuration::{cib, flag};
 use super::machine::Scheduler;
-use super::number;
 use super::site::Site;
 use super::status::Status;
 
@@ -86,9 +86,9 @@ fn a_random_walk() {
     site.settled("cluster", |status| status.nodes.len() == 3 && status.nodes.iter().all(|node| node.is_online));
     clean_up(&site);
     site.settled("whole cluster", is_whole);
-    let seed = number("PENGINE_SEED", 1);
-    let mut random = Rng::with_seed(seed as u64);
-    let goal = number("PENGINE_TRANSITIONS", 30);
+    let seed = sample::number_in("PENGINE_SEED").unwrap_or(1);
+    let mut random = Rng::with_seed(seed);
+    let goal = site.decisions().len() + usize::try_from(sample::count("PENGINE_TRANSITIONS", 30)).unwrap();
     let mut steps = 0;
     while site.decisions().len() < goal {
         let command = step(&mut random, steps);

@@ -1,6 +1,6 @@
 //! The web service on two machines.
 
-use std::time::SystemTime;
+use std::time::Instant;
 
 use super::configuration::{cib, clones, web_service};
 use super::machine::Scheduler;
@@ -41,20 +41,20 @@ fn processes(site: &Site) -> String {
 /// Does something that may interrupt the service, and waits until everything works again.
 fn interrupt(site: &Site, what: &str, act: impl FnOnce(&Status)) {
     let status = site.settled("whole cluster", is_whole);
-    let begin = SystemTime::now();
+    let begin = Instant::now();
     act(&status);
     site.settled(what, |status| is_whole(status) && site.page().is_some());
-    println!("{what}: {:.1?} without the page", site.outage(begin).1);
+    println!("{what}: {:.1?} without the page", site.visitor.outage(begin));
     assert_eq!(site.doubles(), None, "{what}");
 }
 
 /// Does something that must not interrupt the service.
 fn keep(site: &Site, what: &str, act: impl FnOnce(&Status)) {
     let before = processes(site);
-    let begin = SystemTime::now();
+    let begin = Instant::now();
     act(&site.settled("whole cluster", is_whole));
     assert_eq!(processes(site), before, "{what}");
-    let (misses, longest) = site.outage(begin);
+    let (misses, longest) = (site.visitor.misses(begin), site.visitor.outage(begin));
     println!("{what}: {longest:.1?} between two pages at worst");
     assert_eq!(misses, 0, "{what}: the client didn't get the page");
 }

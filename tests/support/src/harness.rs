@@ -5,6 +5,7 @@
 use std::env;
 use std::ffi::OsString;
 use std::fs::{self, File};
+use std::io::Write as _;
 use std::num::NonZeroUsize;
 use std::os::unix::process::CommandExt;
 use std::path::Path;
@@ -123,7 +124,12 @@ impl Cases {
     }
 }
 
+/// Also adds the reason to the file that `PENGINE_SKIP_LOG` names, from which `.ci/run` makes its last lines.
 fn skipped(reason: &str) -> Completion {
+    if let Some(log) = env::var_os("PENGINE_SKIP_LOG") {
+        let mut log = File::options().create(true).append(true).open(log).unwrap();
+        log.write_all(format!("a test {reason}\n").as_bytes()).unwrap();
+    }
     Completion::ignored_with(format!("skipped: {reason}"))
 }
 

@@ -9,7 +9,9 @@ pub mod lives;
 pub mod namespace;
 pub mod needs;
 pub mod plots;
+pub mod sample;
 pub mod unclean;
+pub mod visitor;
 
 #[doc(hidden)]
 pub use harness::{Cases, Test, Verdict, block_on};
@@ -30,14 +32,20 @@ pub const PATIENCE: Duration = Duration::from_secs(300);
 pub fn wait_for<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {
     let begin = Instant::now();
     loop {
+        let asked = Instant::now();
         if let Some(found) = look() {
             return found;
         }
         let waited = begin.elapsed();
         assert!(waited < PATIENCE, "still no {what}");
-        // A long wait leaves the processors to the other tests.
-        sleep((waited / 20).clamp(Duration::from_millis(5), Duration::from_millis(100)));
+        sleep(pause(waited, asked.elapsed()));
     }
+}
+
+/// How long to rest before the next look. Long waits and expensive looks leave the processors to what they wait for.
+fn pause(waited: Duration, last_look: Duration) -> Duration {
+    let by_wait = (waited / 10).clamp(Duration::from_millis(5), Duration::from_millis(200));
+    by_wait.max((last_look * 2).min(waited / 2).min(Duration::from_secs(1)))
 }
 
 /// Sends a signal such as `-TERM`. The shell does it, because small systems lack the program `kill`.

@@ -5,11 +5,13 @@ use std::panic::catch_unwind;
 use std::sync::Mutex;
 use std::thread::{available_parallelism, scope};
 
-/// Plays many runs, several at once, and names those that fail.
-pub fn all_end_well<T>(usual: u64, live: fn(u64) -> T) {
-    let seeds = match number("PENGINE_SEED") {
+use crate::sample::{count, number_in};
+
+/// Plays a sample of so many runs, several at once, and names those that fail.
+pub fn all_end_well<T>(all: u64, live: fn(u64) -> T) {
+    let seeds = match number_in("PENGINE_SEED") {
         Some(seed) => seed..seed + 1,
-        None => 0..number("PENGINE_LIVES").unwrap_or(usual),
+        None => 0..count("PENGINE_LIVES", all),
     };
     let (seeds, ended_badly) = (Mutex::new(seeds), Mutex::new(Vec::new()));
     let live_on = || {
@@ -26,8 +28,4 @@ pub fn all_end_well<T>(usual: u64, live: fn(u64) -> T) {
     });
     let ended_badly = ended_badly.into_inner().unwrap();
     assert!(ended_badly.is_empty(), "the lives with PENGINE_SEED={ended_badly:?} did not end well");
-}
-
-fn number(variable: &str) -> Option<u64> {
-    std::env::var(variable).ok()?.parse().ok()
 }

@@ -70,17 +70,25 @@ pub fn recorded(variable: &str, name: &str) -> PathBuf {
     recorded_with(variable, name, "cases.tsv")
 }
 
-/// The same for a folder that is known by another file, or by a directory.
+/// The same for a folder that is known by another file, or by a directory. No package has the recordings, so only a variable that
+/// names a wrong folder is a failure.
 pub fn recorded_with(variable: &str, name: &str, file: &str) -> PathBuf {
     let beside_workspace = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../shared").join(name);
-    let folder = env::var_os(variable).map_or_else(beside_workspace, PathBuf::from);
+    let named = env::var_os(variable).map(PathBuf::from);
+    let folder = named.clone().unwrap_or_else(beside_workspace);
     if !folder.join(file).exists() {
-        not_installed(&format!("the recorded cases in ../shared/{name}, or in the folder that {variable} names"));
+        assert!(named.is_none(), "{variable} names {}, but there is no {file} in it", folder.display());
+        not_offered(&format!("the recorded cases in ../shared/{name}, or in the folder that {variable} names"));
     }
     folder.canonicalize().unwrap()
 }
 
 /// Whether a program is installed.
 pub fn has_program(name: &str) -> bool {
-    env::split_paths(&env::var_os("PATH").unwrap_or_default()).any(|folder| folder.join(name).is_file())
+    path_of(name).is_some()
+}
+
+/// Where a program is installed.
+pub(crate) fn path_of(name: &str) -> Option<PathBuf> {
+    env::split_paths(&env::var_os("PATH").unwrap_or_default()).map(|folder| folder.join(name)).find(|path| path.is_file())
 }

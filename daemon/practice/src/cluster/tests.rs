@@ -7,15 +7,22 @@ use pengine_control::{Aim, NodeChange, StepKind};
 use pengine_controller::core::{Address, Answer, Ask, Call, Mode};
 use pengine_controller::scenario::{self, Files, Question, Verdict};
 use pengine_testing::plots::{LARGE, Plot};
+use pengine_testing::sample;
 
 use super::*;
 
 /// How many clusters there are, unless `PENGINE_OUTCOMES` says another number. `PENGINE_SEED` chooses one cluster.
-const CLUSTERS: usize = 60;
+const CLUSTERS: u64 = 60;
 const BEGIN: Now = Now { monotonic_ms: 0, epoch_s: 1_767_614_400 };
 
 /// The nodes of each service, with whether it is promoted there.
 type Places = BTreeMap<String, BTreeMap<String, bool>>;
+
+/// The seeds whose clusters never come to rest.
+const RESTLESS: [u64; 0] = [];
+
+/// A cluster doesn't come to rest. This has its log.
+struct Restless(String);
 
 struct Run {
     cluster: PracticeCluster,
@@ -43,9 +50,9 @@ impl Run {
         }
     }
 
-    fn settle(&mut self) -> Option<()> {
+    fn settle(&mut self) -> Result<(), Restless> {
         self.advance(500);
-        self.cluster.is_settled().then_some(())
+        self.cluster.is_settled().then_some(()).ok_or_else(|| Restless(self.log.join("\n")))
     }
 
     /// The nodes where pgsql has kept the lock of a primary. No CIB shows that.
@@ -194,9 +201,9 @@ impl Story {
         Run { cluster, now: BEGIN, log: vec![self.text.clone()], primaries: BTreeSet::new() }
     }
 
-    /// Compares the practice cluster with dry runs and a scenario. None if it doesn't come to rest.
-    fn differences_at_rest(&self) -> Option<Vec<String>> {
-        let (mut run, mut found) = (self.begin(), Vec::new());
+    /// Compares the practice cluster with dry runs and a scenario.
+    fn compare_at_rest(&self, found: &mut Vec<String>) -> Result<(), Restless> {
+        let mut run = self.begin();
         let lines = |run: &Run| expectations(&run.places()).iter().map(|text| format!("expect {text}\n")).collect::<String>();
         run.settle()?;
         let mut script = format!("cluster random\n{}", lines(&run));
@@ -212,11 +219,11 @@ impl Story {
         }
         let verdict = scenario::run(&script, &OneFile(self.config.cib().clone()));
         found.extend((verdict != Verdict::Passed).then(|| format!("{}\nthe scenario: {verdict:?}", run.log.join("\n"))));
-        Some(found)
+        Ok(())
     }
 
     /// The same from a moment in the middle of a transition. A CIB doesn't show the rest of its plan, so that is interrupted.
-    fn differences_under_way(&self, chance: &mut fastrand::Rng) -> Option<Vec<String>> {
+    fn compare_under_way(&self, chance: &mut fastrand::Rng, found: &mut Vec<String>) -> Result<(), Restless> {
         let mut run = self.begin();
         for (_, change) in self.changes.iter().take(chance.usize(..=self.changes.len())) {
             run.settle()?;
@@ -225,27 +232,34 @@ impl Story {
         run.advance(chance.usize(1..10));
         // A daemon knows the values that it still dampens, but the controller of these agents doesn't.
         run.cluster.agents.take_dampened().into_iter().for_each(|update| run.cluster.tell(run.now, update));
-        let node = run.cluster.online.first()?.clone();
+        let node = run.cluster.online.first().unwrap().clone();
         run.cluster.tell(run.now, Event::Attribute { node, name: "interruption".to_owned(), value: Some("1".to_owned()) });
         let (snapshot, hidden) = ((run.snapshot(), run.now), run.former_primaries());
-        let forecast = run.forecast(Call::of(Ask::Outcome { changes: Vec::new(), with_forecast: true }))?;
+        let forecast = run.forecast(Call::of(Ask::Outcome { changes: Vec::new(), with_forecast: true })).unwrap();
         run.settle()?;
-        Some(run.differences("under way", forecast, &snapshot, &hidden))
+        found.extend(run.differences("under way", forecast, &snapshot, &hidden));
+        Ok(())
     }
 }
 
+/// None if the seed has no story.
 fn differences(seed: u64) -> Option<Vec<String>> {
     let mut chance = fastrand::Rng::with_seed(seed);
     let story = Story::of(seed, &mut chance)?;
-    let found = [story.differences_at_rest()?, story.differences_under_way(&mut chance)?].concat();
+    let mut found = Vec::new();
+    let end = story.compare_at_rest(&mut found).and_then(|()| story.compare_under_way(&mut chance, &mut found));
+    match (end, RESTLESS.contains(&seed)) {
+        (Err(Restless(log)), false) => found.push(format!("{log}\nit never comes to rest")),
+        (Ok(()), true) => found.push("it comes to rest, so take it out of RESTLESS".to_owned()),
+        _ => {}
+    }
     Some(found.into_iter().take(1).map(|text| format!("seed {seed}\n{text}")).collect())
 }
 
 #[test]
 fn all_simulations_come_to_the_same_end() {
-    let number = |name: &str| std::env::var(name).ok().map(|text| text.parse::<u64>().unwrap());
-    let clusters = number("PENGINE_OUTCOMES").map_or(CLUSTERS, |count| count.try_into().unwrap());
-    let seeds = number("PENGINE_SEED").map_or(0..u64::MAX, |seed| seed..seed + 1);
+    let clusters = usize::try_from(sample::count("PENGINE_OUTCOMES", CLUSTERS)).unwrap();
+    let seeds = sample::number_in("PENGINE_SEED").map_or(0..u64::MAX, |seed| seed..seed + 1);
     let half = |parity: u64| seeds.clone().filter(|seed| seed % 2 == parity).filter_map(differences).take(clusters / 2).collect();
     let results: Vec<Vec<String>> = std::thread::scope(|scope| {
         let odd = scope.spawn(|| half(1));

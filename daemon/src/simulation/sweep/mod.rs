@@ -17,6 +17,8 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::thread::{available_parallelism, scope};
 
+use pengine_testing::sample::is_thorough;
+
 use super::chance::Detour;
 use clusters::{CLUSTERS, Cluster};
 use faults::Fault;
@@ -119,12 +121,14 @@ impl Sweep {
     }
 
     /// Returns the number of cases, and the names of those that have failed.
-    fn run(&self, scripts: &[&'static Script], clusters: &[Cluster]) -> (u64, BTreeSet<String>) {
+    fn run(&self, plays: &[(&'static Script, Cluster)]) -> (u64, BTreeSet<String>) {
         let walk_all = || {
             let mut walk = Walk { sweep: self, passed: 0 };
-            scripts.iter().for_each(|script| clusters.iter().for_each(|&cluster| walk.play(script, cluster)));
+            plays.iter().for_each(|&(script, cluster)| walk.play(script, cluster));
         };
-        scope(|scope| (0..available_parallelism().map_or(1, usize::from)).for_each(|_| drop(scope.spawn(walk_all))));
+        // Each thread plays the scripts, which pays only if there are many faults to share.
+        let threads = if is_quick() { 1 } else { available_parallelism().map_or(1, usize::from) };
+        scope(|scope| (0..threads).for_each(|_| drop(scope.spawn(walk_all))));
         let (cases, failures) = (self.cases.load(Relaxed), self.failures.lock().unwrap().clone());
         println!("{cases} cases, of which {} have failed", failures.len());
         (cases, failures)
@@ -218,6 +222,21 @@ impl Walk<'_> {
     }
 }
 
+/// Whether only the small sample of `cargo test` is tried.
+fn is_quick() -> bool {
+    !is_thorough() && ["PENGINE_SWEEP", "PENGINE_CASE"].into_iter().all(|variable| text_in(variable).is_none())
+}
+
+/// Each script with each cluster. Even without a fault they take a while, so the small sample gives each script only one of the
+/// clusters, and tries pairs of faults only in the first scripts.
+fn plays(scripts: &[&'static Script], selection: &Selection) -> Vec<(&'static Script, Cluster)> {
+    if !is_quick() {
+        return scripts.iter().flat_map(|&script| CLUSTERS.map(|cluster| (script, cluster))).collect();
+    }
+    let count = if selection.depth() > 1 { CLUSTERS.len() } else { scripts.len() };
+    scripts.iter().copied().zip(CLUSTERS.into_iter().cycle()).take(count).collect()
+}
+
 /// Tries the selected cases of some scripts, and fails if one of them does.
 fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool) {
     let scripts: Vec<&'static Script> = match selection {
@@ -228,7 +247,7 @@ fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool) {
         return println!("skipped: the pairs of the scripts in PENGINE_SCRIPTS belong to the other test of pairs");
     }
     let sweep = Sweep::new(selection, |_| true);
-    let (cases, failures) = sweep.run(&scripts, &CLUSTERS);
+    let (cases, failures) = sweep.run(&plays(&scripts, &sweep.selection));
     if let Some(name) = failures.iter().min_by_key(|name| name.matches(':').count()) {
         let profile = if text_in("PENGINE_SWEEP").is_some() { " --profile soak" } else { "" };
         panic!("this prints a trace: PENGINE_CASE='{name}' cargo test{profile} -p pengined --lib sweep::single -- --show-output");
@@ -241,7 +260,7 @@ fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool) {
 
 #[test]
 fn single_faults_do_no_harm() {
-    sweep(Selection::of(&[200], &[1], 1), |_| true);
+    sweep(Selection::of(&[if is_quick() { 1_000 } else { 200 }], &[1], 1), |_| true);
 }
 
 #[test]
@@ -252,7 +271,9 @@ fn all_pairs_of_faults_do_no_harm_to_a_change_or_a_fencing() {
 
 #[test]
 fn sampled_pairs_of_faults_do_no_harm_to_the_other_scripts() {
-    sweep(Selection::of(&[2_000, 300], &[8, 220], 1), |script| !WITH_ALL_PAIRS.contains(&script.name));
+    sweep(Selection::of(&[2_000, if is_quick() { 2_000 } else { 300 }], &[8, 220], 1), |script| {
+        !WITH_ALL_PAIRS.contains(&script.name)
+    });
 }
 
 /// STON-5: a node that never learns of its loss is down before its service starts elsewhere. A few seconds less would not do.
@@ -264,7 +285,7 @@ fn the_wait_for_a_watchdog_is_long_enough_and_no_longer() {
             let mut cluster = cluster;
             cluster.watchdog_lag_ms = watchdog_lag_ms;
             let all = Selection::Share { faults: vec![1], detours: 1 };
-            Sweep::new(all, |fault| *fault == Fault::CorosyncHangs(1)).run(&[script], &[cluster]).1
+            Sweep::new(all, |fault| *fault == Fault::CorosyncHangs(1)).run(&[(script, cluster)]).1
         };
         assert_eq!(failures(0), BTreeSet::new());
         assert!(!failures(7_000).is_empty(), "{} would be safe with a wait that is 7 s shorter", cluster.name);

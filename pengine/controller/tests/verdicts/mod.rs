@@ -19,7 +19,7 @@ use std::ops::Range;
 
 use violation::{Kind, Record};
 
-const QUICK_SEEDS: Range<u64> = 0..40;
+const USUAL_SEEDS: Range<u64> = 0..40;
 /// Lives with rare situations, such as new parameters for a crashed resource that can't be stopped.
 const RARE_SEEDS: [u64; 21] =
     [279, 284, 349, 398, 429, 462, 476, 597, 717, 965, 1496, 1804, 2106, 2233, 2412, 2500, 3226, 3466, 4074, 4245, 4428];
@@ -27,7 +27,9 @@ const RARE_SEEDS: [u64; 21] =
 const LISTED_SEEDS: usize = 12;
 
 fn seeds() -> Vec<u64> {
-    let Ok(text) = std::env::var("PENGINE_VERDICTS") else { return QUICK_SEEDS.chain(RARE_SEEDS).collect() };
+    let Ok(text) = std::env::var("PENGINE_VERDICTS") else {
+        return USUAL_SEEDS.chain(RARE_SEEDS).step_by(pengine_testing::sample::step()).collect();
+    };
     let (first, end) = text.split_once("..").unwrap_or(("0", &text));
     let number = |text: &str| text.parse().expect("PENGINE_VERDICTS must be a number, or a range such as 17..18");
     (number(first)..number(end)).collect()

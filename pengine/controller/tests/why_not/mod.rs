@@ -18,10 +18,10 @@ use mutations::Mutation;
 use outcome::Outcome;
 
 const NOW: i64 = 1_767_614_400;
-const QUICK_SEEDS: Range<u64> = 0..24;
+const USUAL_SEEDS: u64 = 24;
 
 fn seeds() -> Range<u64> {
-    let Ok(text) = std::env::var("PENGINE_MUTATIONS") else { return QUICK_SEEDS };
+    let Ok(text) = std::env::var("PENGINE_MUTATIONS") else { return 0..pengine_testing::sample::of(USUAL_SEEDS) };
     let (first, end) = text.split_once("..").unwrap_or(("0", &text));
     let number = |text: &str| text.parse().expect("PENGINE_MUTATIONS must be a number, or a range such as 17..18");
     number(first)..number(end)

@@ -15,6 +15,19 @@ use crate::{PATIENCE, needs};
 const QUIET: [&str; 5] =
     ["--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"];
 
+/// Without them, Chromium prepares its own dialogs, and a new process for each page. That takes longer than the tests.
+const FRUGAL: [&str; 5] = [
+    "--disable-extensions",
+    "--disable-site-isolation-trials",
+    "--disable-software-rasterizer",
+    "--force-prefers-reduced-motion",
+    "--disable-features=BackForwardCache,InitialWebUI,MediaRouter,OptimizationHints,PreloadTopChromeWebUI,ProactivelySwapBrowsingInstance,\
+     RenderDocument,SpareRendererForSitePerProcess,WebUIOmniboxAimPopup,WebUIOmniboxPopup",
+];
+
+/// Chromium without its windows and toolbars, which needs half the CPU time.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
 /// A running Chromium. It ends when it is dropped.
 pub(super) struct Browser {
     driver: Child,
@@ -50,12 +63,23 @@ impl Browser {
         let profile = format!("--user-data-dir={}", self.folder.path().join("profile").display());
         // With a pipe, Chromium ends with its driver.
         let options = ["--headless", "--disable-gpu", "--hide-scrollbars", "--remote-debugging-pipe", &profile];
-        let mut options = [&options[..], &QUIET].concat();
+        let mut options = [&options[..], &QUIET, &FRUGAL].concat();
         if geteuid().is_root() {
             // Otherwise Chromium doesn't start.
             options.push("--no-sandbox");
         }
-        json!({"capabilities": {"alwaysMatch": {"goog:chromeOptions": {"args": options}, "goog:loggingPrefs": {"browser": "WARNING"}}}})
+        let shell = needs::path_of(HEADLESS_SHELL);
+        if geteuid().is_root() && shell.is_some() {
+            // Without a sandbox, more processes only cost time.
+            options.push("--single-process");
+        }
+        let chromium = json!({"args": options, "browserStartupTimeout": PATIENCE.as_secs() * 1000});
+        let mut wanted = json!({"goog:chromeOptions": chromium, "goog:loggingPrefs": {"browser": "WARNING"}});
+        if let Some(program) = shell {
+            wanted["browserName"] = json!("chrome-headless-shell");
+            wanted["goog:chromeOptions"]["binary"] = json!(program);
+        }
+        json!({"capabilities": {"alwaysMatch": wanted}})
     }
 
     /// Asks for something. An error is the driver's message.

@@ -6,12 +6,22 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use serde_json::{Value, json};
 
 use super::driver::Browser;
-use crate::PATIENCE;
+use crate::{PATIENCE, pause};
 
 /// The name of an element's id in WebDriver.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 /// How long to wait before looking again.
 const PAUSE: Duration = Duration::from_millis(20);
+
+/// Finds an element, or else the button of the closed menu that hides it. News may move the element, and then the click would hit its
+/// neighbour, so it must stand still.
+const WHAT_TO_CLICK: &str = "const [path, done] = arguments;
+    const find = path => document.evaluate(path, document, null, XPathResult.FIRST_ORDERED_NODE_TYPE).singleNodeValue;
+    const menu = find(`(${path})[1]/ancestor::div[@class='items']/parent::details[not(@open)]/summary`);
+    const element = menu ?? find(path);
+    const place = () => JSON.stringify(element?.getBoundingClientRect() ?? null);
+    const before = place();
+    setTimeout(() => done({element: place() === before ? element : null, isMenu: menu !== null}), 20);";
 
 /// The page that a browser shows.
 pub struct Page {
@@ -68,27 +78,17 @@ impl Page {
 
     /// Follows a link that an `XPath` expression selects.
     pub async fn follow(&self, path: &str) {
-        self.with(path, async |element| {
-            self.open_menu_around(path).await?;
-            // News may move the element, and then the click would hit its neighbour.
-            let mut place = self.browser.get(&format!("{element}/rect")).await?;
+        self.wait(path, async || {
             loop {
-                tokio::time::sleep(PAUSE).await;
-                let now = self.browser.get(&format!("{element}/rect")).await?;
-                if (&now["x"], &now["y"]) == (&place["x"], &place["y"]) {
-                    return self.browser.post(&format!("{element}/click"), json!({})).await.map(drop);
+                let found = self.browser.post("/execute/async", json!({"script": WHAT_TO_CLICK, "args": [path]})).await?;
+                let Some(element) = found["element"][ELEMENT].as_str() else { return Ok(None) };
+                self.browser.post(&format!("/element/{element}/click"), json!({})).await?;
+                if found["isMenu"] == false {
+                    return Ok(Some(()));
                 }
-                place = now;
             }
         })
         .await;
-    }
-
-    /// Opens the menu that hides an element, if there is one.
-    async fn open_menu_around(&self, path: &str) -> Result<(), String> {
-        let button = format!("({path})[1]/ancestor::div[@class='items']/parent::details[not(@open)]/summary");
-        let Ok(button) = self.browser.post("/element", selector(&button)).await else { return Ok(()) };
-        self.browser.post(&format!("/element/{}/click", button[ELEMENT].as_str().unwrap()), json!({})).await.map(drop)
     }
 
     /// Presses keys in the editor of the configuration.
@@ -142,6 +142,7 @@ impl Page {
     async fn wait<T>(&self, what: &str, look: impl AsyncFn() -> Result<Option<T>, String>) -> T {
         let begin = Instant::now();
         loop {
+            let asked = Instant::now();
             let problem = match look().await {
                 Ok(Some(found)) => return found,
                 Ok(None) => String::new(),
@@ -150,7 +151,7 @@ impl Page {
             if begin.elapsed() > PATIENCE {
                 panic!("still no {what} at {}\n{problem}\n{}", self.browser.get("/url").await.unwrap(), self.text().await);
             }
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep(PAUSE.max(pause(begin.elapsed(), asked.elapsed()))).await;
         }
     }
 }

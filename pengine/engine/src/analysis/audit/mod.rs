@@ -300,11 +300,15 @@ mod tests {
     /// An audit reads most histories only once, and plans only for what a scenario can reach. This must not change any result.
     #[test]
     fn scenarios_end_as_if_all_was_read_and_planned_again() {
+        use pengine_testing::sample;
+
         let settings = Settings { now: 1_700_000_000, ..Settings::default() };
         let fixtures = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures")).unwrap();
         let files = fixtures.map(|folder| folder.unwrap().path().join("cib.xml")).filter(|file| file.exists());
         let (mut compared, mut excerpts) = (0, 0);
-        for file in files {
+        let mut files: Vec<_> = files.collect();
+        files.sort();
+        for file in files.into_iter().step_by(sample::step()) {
             let cib = Cib::parse(std::fs::read_to_string(&file).unwrap()).unwrap();
             let audit = Audit::begin(&cib, &settings);
             let start = Cib::parse(audit.cib.to_xml()).unwrap();
@@ -321,6 +325,6 @@ mod tests {
                 compared += 1;
             }
         }
-        assert!(compared > 500 && excerpts > 100, "{compared}, {excerpts}");
+        assert!(compared > sample::of(500) && excerpts > sample::of(100), "{compared}, {excerpts}");
     }
 }

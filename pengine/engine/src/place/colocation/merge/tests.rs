@@ -209,7 +209,7 @@ fn play(run: &mut PlacementState<'_>, events: &[Event]) -> Result<(), TestCaseEr
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::with_cases(2000) })]
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::with_cases(pengine_testing::sample::of(2000) as u32) })]
 
     #[test]
     fn a_cached_merge_gives_the_same_table_as_a_walked_one(scenario in scenarios()) {
