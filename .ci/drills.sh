@@ -1,0 +1,99 @@
+# shellcheck shell=bash
+# The steps of .ci/run that start drills. These go on in the background until `finish_drills`.
+
+# The processes, and the step that has started each.
+declare -A drills=()
+
+# Sets `can_drill`, and builds the programs if it is true.
+prepare_drills() {
+  [ -z "${can_drill-}" ] || return 0
+  install_services
+  can_drill=false
+  if [ ${#cluster[@]} = 0 ] || ! command -v corosync >/dev/null || ! command -v python3 >/dev/null; then
+    skip "the drills and the tests of clients need corosync, its libraries and Python"
+  elif ! unshare --net --mount --pid --fork true 2>/dev/null; then
+    skip "the drills and the tests of clients need root, to make namespaces"
+  else
+    can_drill=true
+    build_cluster_programs
+    rm -rf target/drills
+    mkdir -p target/drills/programs
+    cp target/debug/{pengine,pengined,pengine-remoted} target/drills/programs
+  fi
+}
+
+start_drills() {
+  "tests/drills/$1" target/drills/programs "${@:2}" --jobs 8 --keep target/drills/logs >>target/drills/results 2>&1 &
+  drills[$!]=$failing_step
+}
+
+finish_drills() {
+  [ ${#drills[@]} != 0 ] || return 0
+  heading "results of the drills"
+  local process failed=
+  for process in "${!drills[@]}"; do
+    wait "$process" || failed=${drills[$process]}
+  done
+  drills=()
+  cat target/drills/results
+  sed --quiet 's/^SKIP /the drill /p' target/drills/results >>"$PENGINE_SKIP_LOG"
+  rm target/drills/results
+  if [ -n "$failed" ]; then
+    failing_step=$failed
+    echo "the traces and logs are in target/drills/logs"
+    exit 1
+  fi
+}
+
+# The step `drills` has as many running as two cores can bear.
+make_room_for_drills() {
+  [[ " ${drills[*]} " != *" drills "* ]] || finish_drills
+}
+
+stop_drills() {
+  [ ${#drills[@]} = 0 ] || kill "${!drills[@]}" 2>/dev/null || true
+}
+
+# Prints the drills that need the programs of a release, or with --files-without-match the others.
+drills_of_upgrades() {
+  grep "$1" '^RELEASED = True' tests/drills/cases/*.py | xargs basename --suffix=.py
+}
+
+step_drills() {
+  prepare_drills
+  $can_drill || return 0
+  local names slow='bundle-galera|remote-(many|reconnect-interval|hangs|power-loss|maintenance)'
+  mapfile -t names < <(drills_of_upgrades --files-without-match | grep --invert-match --line-regexp --extended-regexp "$slow")
+  start_drills check "${names[@]}"
+}
+
+step_upgrades() {
+  prepare_drills
+  $can_drill || return 0
+  local release folder names released=()
+  # Each release takes minutes to build, so the default is the last two.
+  for release in ${PENGINE_RELEASES:-73a44d80 0abdb427}; do
+    if git cat-file -e "$release" 2>/dev/null; then
+      folder=$(nice tests/drills/build-released "$release")
+      released+=(--released "$folder")
+    else
+      skip "this copy lacks the commit $release, so upgrades from it are not tested"
+    fi
+  done
+  make_room_for_drills
+  mapfile -t names < <(drills_of_upgrades --files-with-matches)
+  [ ${#released[@]} = 0 ] || start_drills check "${released[@]}" "${names[@]}"
+}
+
+step_storms() {
+  prepare_drills
+  $can_drill || return 0
+  make_room_for_drills
+  start_drills storm/storm 2,7,10,20002
+  local stock
+  if stock=$(tests/drills/unpack-remoted target/drills/stock); then
+    start_drills check --remoted "$stock" remote-tools remote-connection-moves
+  else
+    skip "the drills with Pacemaker's remote daemon need its package"
+  fi
+}
