@@ -18,9 +18,6 @@ const BEGIN: Now = Now { monotonic_ms: 0, epoch_s: 1_767_614_400 };
 /// The nodes of each service, with whether it is promoted there.
 type Places = BTreeMap<String, BTreeMap<String, bool>>;
 
-/// The seeds whose clusters never come to rest.
-const RESTLESS: [u64; 0] = [];
-
 /// A cluster doesn't come to rest. This has its log.
 struct Restless(String);
 
@@ -248,11 +245,7 @@ fn differences(seed: u64) -> Option<Vec<String>> {
     let story = Story::of(seed, &mut chance)?;
     let mut found = Vec::new();
     let end = story.compare_at_rest(&mut found).and_then(|()| story.compare_under_way(&mut chance, &mut found));
-    match (end, RESTLESS.contains(&seed)) {
-        (Err(Restless(log)), false) => found.push(format!("{log}\nit never comes to rest")),
-        (Ok(()), true) => found.push("it comes to rest, so take it out of RESTLESS".to_owned()),
-        _ => {}
-    }
+    found.extend(end.err().map(|Restless(log)| format!("{log}\nit never comes to rest")));
     Some(found.into_iter().take(1).map(|text| format!("seed {seed}\n{text}")).collect())
 }
 
