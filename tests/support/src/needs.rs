@@ -9,16 +9,27 @@ use std::path::{Path, PathBuf};
 /// Why a test has ended early.
 pub(crate) struct Unmet {
     what: String,
-    can_be_installed: bool,
+    remedy: Remedy,
+}
+
+/// What a person can do about it.
+enum Remedy {
+    Install,
+    CorrectVariable,
+    None,
 }
 
 impl Unmet {
     /// The reason for the skip, or else the message of the failure.
     pub(crate) fn reason_to_skip(&self) -> Result<String, String> {
-        if self.can_be_installed && env::var_os("PENGINE_NO_SKIPS").is_some_and(|value| value == "1") {
-            return Err(format!("This test needs {}. Install that, or run the tests without PENGINE_NO_SKIPS.", self.what));
+        let what = &self.what;
+        match self.remedy {
+            Remedy::Install if env::var_os("PENGINE_NO_SKIPS").is_some_and(|value| value == "1") => {
+                Err(format!("This test needs {what}. Install that, or run the tests without PENGINE_NO_SKIPS."))
+            }
+            Remedy::CorrectVariable => Err(format!("This test needs {what}. Correct that variable, or unset it.")),
+            Remedy::Install | Remedy::None => Ok(format!("needs {what}")),
         }
-        Ok(format!("needs {}", self.what))
     }
 }
 
@@ -29,12 +40,12 @@ pub(crate) fn catch<T>(function: impl FnOnce() -> T + UnwindSafe) -> Result<T, U
 
 /// Ends the test, because something is not installed.
 pub fn not_installed(what: &str) -> ! {
-    resume_unwind(Box::new(Unmet { what: what.to_owned(), can_be_installed: true }))
+    resume_unwind(Box::new(Unmet { what: what.to_owned(), remedy: Remedy::Install }))
 }
 
 /// Ends the test, because it needs what no package gives: a right, a feature of the kernel, or a choice of the user.
 pub fn not_offered(what: &str) -> ! {
-    resume_unwind(Box::new(Unmet { what: what.to_owned(), can_be_installed: false }))
+    resume_unwind(Box::new(Unmet { what: what.to_owned(), remedy: Remedy::None }))
 }
 
 /// The test needs to run as root.
@@ -77,7 +88,10 @@ pub fn recorded_with(variable: &str, name: &str, file: &str) -> PathBuf {
     let named = env::var_os(variable).map(PathBuf::from);
     let folder = named.clone().unwrap_or_else(beside_workspace);
     if !folder.join(file).exists() {
-        assert!(named.is_none(), "{variable} names {}, but there is no {file} in it", folder.display());
+        if named.is_some() {
+            let what = format!("{}, because {variable} names the folder of the recordings", folder.join(file).display());
+            resume_unwind(Box::new(Unmet { what, remedy: Remedy::CorrectVariable }));
+        }
         not_offered(&format!("the recorded cases in ../shared/{name}, or in the folder that {variable} names"));
     }
     folder.canonicalize().unwrap()
