@@ -35,8 +35,8 @@ step_examples() {
 step_corosync() {
   install_services
   [ ${#cluster[@]} != 0 ] || return 0
-  # With the same packages, cargo builds only the daemon again.
-  cargo test --workspace "${cluster[@]}" --lib -- membership::
+  # With the same packages, cargo builds only the daemon again. `--lib` would also optimize the engine's unit tests.
+  cargo test --workspace --exclude pengine-engine "${cluster[@]}" --lib -- membership::
   # Corosync takes a node for lost that gets no processor, so few of these run at once.
   cargo test --workspace "${cluster[@]}" --test daemon -- real_cluster:: --test-threads=2
 }
