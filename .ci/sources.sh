@@ -91,8 +91,8 @@ step_rustdoc() {
   RUSTDOCFLAGS="-D warnings" nice cargo doc --workspace --no-deps
 }
 
+# The programs need a newer Rust, because their line editor does.
 step_oldest_rust() {
-  install_services
   local version folder cargo
   version=$(sed --quiet 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
   folder=$PWD/target/rust-$version
@@ -101,9 +101,8 @@ step_oldest_rust() {
   elif install_from_conda "rust=$version" "$folder"; then
     cargo=(env "RUSTC=$folder/bin/rustc" cargo)
   else
-    skip "neither rustup nor conda-forge can install Rust $version, so the crates are not compiled with it"
+    skip "neither rustup nor conda-forge can install Rust $version, so the library is not compiled with it"
     return
   fi
-  nice "${cargo[@]}" check --locked --target-dir target/oldest-rust "${cluster[@]}" \
-    --package pengine --package pengine-console --package pengine-schedulerd --package pengined
+  nice "${cargo[@]}" check --locked --target-dir target/oldest-rust --package pengine --no-default-features --features controller
 }

@@ -56,7 +56,7 @@ pub fn restrictions(page: &mut Page, run: &SchedulerState<'_>) {
     let InstanceCounts { all, disabled, blocked } = count_instances(&run.cluster);
     if disabled > 0 || blocked > 0 {
         page.begin_section();
-        let what = format_args!("{disabled} of {all} resource instances DISABLED and {blocked} BLOCKED");
+        let what = format!("{disabled} of {all} resource instances DISABLED and {blocked} BLOCKED");
         page.line(format_args!("{what} from further action due to failure"));
     }
 }

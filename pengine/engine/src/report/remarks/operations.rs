@@ -50,7 +50,7 @@ fn check_on_fail(remarks: &mut Remarks, run: &SchedulerState<'_>, resource: &str
     let promoted = op.role.as_deref().and_then(Role::parse) == Some(Role::Promoted);
     let may_demote = matches!(op.task, Task::Promote | Task::Demote) || op.interval_ms > 0 && promoted;
     if op.task == Task::Stop && ["standby", "demote", "stop"].into_iter().any(is) {
-        let why = format_args!("because '{text}' is not allowed for stop");
+        let why = format!("because '{text}' is not allowed for stop");
         remarks.error(format!("Resetting 'on-fail' for {resource} stop action to default value {why}"));
     } else if is("demote") && !may_demote {
         let why = "because 'demote' is not allowed for it";

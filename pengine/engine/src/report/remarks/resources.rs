@@ -78,12 +78,12 @@ fn check_numbers(remarks: &mut Remarks, cluster: &Cluster, resource: ResourceId)
     let invalid = |name: &str| own.meta(name).filter(|text| Score::parse(text, HealthWords::default()).is_none());
     for name in ["priority", "resource-stickiness"] {
         if let Some(text) = invalid(name) {
-            let why = format_args!("because '{text}' is not a valid value: Bad input value provided");
+            let why = format!("because '{text}' is not a valid value: Bad input value provided");
             remarks.warn(format!("Using default (0) for resource {id} {name} {why}"));
         }
     }
     if let Some(text) = invalid("migration-threshold") {
-        let why = format_args!("because '{text}' is not a valid value: Bad input value provided");
+        let why = format!("because '{text}' is not a valid value: Bad input value provided");
         remarks.warn(format!("Using default (INFINITY) for resource {id} meta-attribute migration-threshold {why}"));
     }
 }

@@ -58,7 +58,7 @@ impl SimulationReport {
         if let Some(timings) = &self.timings {
             document.nest(Element::new("timings"), |document| {
                 for timing in timings {
-                    let duration = format_args!("{:.2}", timing.seconds).to_string();
+                    let duration = format!("{:.2}", timing.seconds).to_string();
                     document.empty(Element::new("timing").with("file", &timing.file).with("duration", duration));
                 }
             });
