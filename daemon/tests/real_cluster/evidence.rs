@@ -46,7 +46,8 @@ pub fn reaches_all_machines(site: &Site) {
     // NODE-59: the action log of each node tells what the lost one did.
     let state = site.machines()[&2].socket().with_file_name("state");
     let command = format!("{} history --actions {}", pengine().display(), state.display());
-    let actions = wait_for("the action log", || site.machines()[&2].run(&command).filter(|text| text.contains("n1 was lost")));
+    let actions =
+        wait_for("the action log", || site.machines()[&2].run(&command).filter(|text| text.contains("start of shop on n1")));
     assert!(
         actions.contains("start of shop on n1: failed after") && actions.contains("* agent: the shop has not come up"),
         "{actions}"
