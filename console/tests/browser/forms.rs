@@ -62,9 +62,7 @@ impl User<'_> {
     /// Follows links from the navigation on.
     async fn go(&self, links: &[&str]) {
         for link in links {
-            self.page.script("document.body.dataset.left = 'yes'").await;
             self.page.press(link).await;
-            self.page.has("//body[not(@data-left)]/main").await;
         }
     }
 

@@ -55,3 +55,18 @@ fn each_page_names_the_cluster() {
         }
     });
 }
+
+/// The other tests rely on this, because the verdict above the table changes its height while the cluster works.
+#[test]
+fn a_link_is_followed_although_another_takes_its_place() {
+    in_browser(CONFIGURATION, async |page, cluster| {
+        cluster.enter(page).await;
+        let shift = "const row = document.querySelector(`#board [href='/service/mail']`).closest('tr');
+            const intruder = row.cloneNode(true);
+            intruder.querySelector('a').outerHTML = `<a href='/service/web'>another resource</a>`;
+            addEventListener('mousedown', () => row.before(intruder), {once: true});";
+        page.script(shift).await;
+        page.press("mail").await;
+        assert_eq!(page.script("return location.pathname").await, "/service/mail");
+    });
+}

@@ -83,7 +83,7 @@ fn a_newcomer_breaks_the_example_and_mends_it() {
             page.has(&running("web-server", "alice")).await;
 
             page.press("Break something").await;
-            page.follow("//option[.='mail on carol']").await;
+            page.select("//option[.='mail on carol']").await;
             page.press("Break it on this node").await;
             page.shows("somebody has broken it for practice").await;
             press_for(page, "Fix it: mail on carol").await;
@@ -169,7 +169,7 @@ fn a_failure_that_has_healed_is_no_alarm() {
         async |page, practice| {
             practice.enter(page).await;
             page.press("Break something").await;
-            page.follow("//option[.='mail on carol']").await;
+            page.select("//option[.='mail on carol']").await;
             page.press("Crash it once").await;
             page.has("//*[@class='banner calm'][contains(., 'mail failed earlier and is running again.')]").await;
             assert_eq!(page.count("//main//*[contains(@class, 'bad')][not(contains(@class, 'badge'))][not(@hidden)]").await, 0);
@@ -184,7 +184,7 @@ fn a_cleanup_leaves_a_recovery_in_the_history() {
         async |page, practice| {
             practice.enter(page).await;
             page.press("Break something").await;
-            page.follow("//option[.='mail on carol']").await;
+            page.select("//option[.='mail on carol']").await;
             page.press("Crash it once").await;
             page.shows("mail failed earlier and is running again.").await;
             page.press("Break something").await;

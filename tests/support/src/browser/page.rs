@@ -13,15 +13,9 @@ const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 /// How long to wait before looking again.
 const PAUSE: Duration = Duration::from_millis(20);
 
-/// Finds an element, or else the button of the closed menu that hides it. News may move the element, and then the click would hit its
-/// neighbour, so it must stand still.
-const WHAT_TO_CLICK: &str = "const [path, done] = arguments;
-    const find = path => document.evaluate(path, document, null, XPathResult.FIRST_ORDERED_NODE_TYPE).singleNodeValue;
-    const menu = find(`(${path})[1]/ancestor::div[@class='items']/parent::details[not(@open)]/summary`);
-    const element = menu ?? find(path);
-    const place = () => JSON.stringify(element?.getBoundingClientRect() ?? null);
-    const before = place();
-    setTimeout(() => done({element: place() === before ? element : null, isMenu: menu !== null}), 20);";
+/// The driver's own commands for finding and clicking elements compile large scripts each time, so these replace them.
+const AIM: &str = include_str!("aim.js");
+const COUNT: &str = "return document.evaluate(`count(${arguments[0]})`, document).numberValue";
 
 /// The page that a browser shows.
 pub struct Page {
@@ -53,7 +47,11 @@ impl Page {
 
     /// The result of a script.
     pub async fn script(&self, script: &str) -> Value {
-        self.browser.post("/execute/sync", json!({"script": script, "args": []})).await.unwrap()
+        self.run(script, &[]).await.unwrap()
+    }
+
+    async fn run(&self, script: &str, arguments: &[&str]) -> Result<Value, String> {
+        self.browser.post("/execute/sync", json!({"script": script, "args": arguments})).await
     }
 
     /// Waits until a text is there.
@@ -63,12 +61,12 @@ impl Page {
 
     /// Waits until an element is there, which an `XPath` expression selects.
     pub async fn has(&self, path: &str) {
-        self.with(path, async |_| Ok(())).await;
+        self.wait(path, async || Ok((self.run(COUNT, &[path]).await?.as_u64() > Some(0)).then_some(()))).await;
     }
 
     /// How many elements an `XPath` expression selects now.
     pub async fn count(&self, path: &str) -> usize {
-        self.browser.post("/elements", selector(path)).await.unwrap().as_array().unwrap().len()
+        serde_json::from_value(self.run(COUNT, &[path]).await.unwrap()).unwrap()
     }
 
     /// Presses a button or follows a link.
@@ -76,19 +74,38 @@ impl Page {
         self.follow(&format!("//*[self::button or self::a or self::summary][normalize-space()='{text}']")).await;
     }
 
-    /// Follows a link that an `XPath` expression selects.
+    /// Clicks on what an `XPath` expression selects. If that leads to another page, it waits for that page.
     pub async fn follow(&self, path: &str) {
         self.wait(path, async || {
             loop {
-                let found = self.browser.post("/execute/async", json!({"script": WHAT_TO_CLICK, "args": [path]})).await?;
-                let Some(element) = found["element"][ELEMENT].as_str() else { return Ok(None) };
-                self.browser.post(&format!("/element/{element}/click"), json!({})).await?;
-                if found["isMenu"] == false {
+                let aim = self.run(AIM, &[path]).await?;
+                if aim.is_null() || !self.click(&aim).await {
+                    return Ok(None);
+                }
+                if aim["isMenu"] == false {
                     return Ok(Some(()));
                 }
             }
         })
         .await;
+    }
+
+    /// Returns whether the click has hit its aim.
+    async fn click(&self, aim: &Value) -> bool {
+        for kind in ["mousePressed", "mouseReleased"] {
+            let event = json!({"type": kind, "x": aim["x"], "y": aim["y"], "button": "left", "clickCount": 1});
+            self.browser.post("/goog/cdp/execute", json!({"cmd": "Input.dispatchMouseEvent", "params": event})).await.unwrap();
+        }
+        self.wait("next page", async || {
+            let outcome = self.run("return document.readyState === 'complete' ? window.lastClick : 'leaves'", &[]).await?;
+            Ok((outcome != "leaves").then_some(outcome != "missed"))
+        })
+        .await
+    }
+
+    /// Selects an option of a list. It has no position on the page that the mouse could click on.
+    pub async fn select(&self, path: &str) {
+        self.with(path, async |option| self.browser.post(&format!("{option}/click"), json!({})).await.map(drop)).await;
     }
 
     /// Presses keys in the editor of the configuration.
@@ -132,7 +149,7 @@ impl Page {
     /// Does something with an element as soon as that is possible. The page may change at any time.
     async fn with(&self, path: &str, act: impl AsyncFn(String) -> Result<(), String>) {
         self.wait(path, async || {
-            let element = self.browser.post("/element", selector(path)).await?;
+            let element = self.browser.post("/element", json!({"using": "xpath", "value": path})).await?;
             act(format!("/element/{}", element[ELEMENT].as_str().unwrap())).await?;
             Ok(Some(()))
         })
@@ -154,8 +171,4 @@ impl Page {
             tokio::time::sleep(PAUSE.max(pause(begin.elapsed(), asked.elapsed()))).await;
         }
     }
-}
-
-fn selector(path: &str) -> Value {
-    json!({"using": "xpath", "value": path})
 }

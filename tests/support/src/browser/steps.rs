@@ -98,7 +98,7 @@ pub async fn add_as_text(page: &Page, service: &str) {
 
 /// Chooses a value in a list.
 pub async fn choose(page: &Page, name: &str, value: &str) {
-    page.follow(&format!("//select[@name='{name}']/option[@value='{value}']")).await;
+    page.select(&format!("//select[@name='{name}']/option[@value='{value}']")).await;
 }
 
 /// Fills the fields and lists of a form, and sends it.
@@ -111,9 +111,7 @@ pub async fn send(page: &Page, values: &[(&str, &str)]) {
             page.fill(name, value).await;
         }
     }
-    page.script("document.body.dataset.sent = 'yes'").await;
     page.press("Show the plan").await;
-    page.has("//body[not(@data-sent)]/main").await;
 }
 
 /// Applies the plan of a change whose words have this text.
@@ -126,10 +124,7 @@ pub async fn apply(page: &Page, words: &str) {
 /// Presses Apply. If the cluster is still at work, its plan changes meanwhile, and the console asks again.
 pub async fn confirm(page: &Page) {
     for _ in 0..MOST_PLANS {
-        page.has("//button[.='Apply']").await;
-        page.script("document.body.dataset.sent = 'yes'").await;
         page.press("Apply").await;
-        page.has("//body[not(@data-sent)]/main").await;
         if page.count("//*[@role='alert'][starts-with(., 'The cluster has changed since')]").await == 0 {
             return;
         }
