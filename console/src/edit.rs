@@ -15,7 +15,7 @@ use pengine_control::Version;
 use crate::access::{Posted, Visitor};
 use crate::agents;
 use crate::app::Shared;
-use crate::assets::EDITOR_PATH;
+use crate::assets::EDITOR;
 use crate::change::{changed_lines, collect};
 use crate::cluster::in_background;
 use crate::document::{copy_to_change, editable, remove_empty_lists, replacement, working_copy};
@@ -85,7 +85,7 @@ fn editor(session: &Session, (version, base): (Version, &str), text: &str, remar
             div #remarks aria-live="polite" { (remarks) }
             @if may_change { div.buttons { button.main { "Show the plan" } } }
         }
-        script src=(EDITOR_PATH) defer {}
+        script src=(EDITOR.url()) defer {}
     };
     page(session, EDIT, "Configuration", &content)
 }

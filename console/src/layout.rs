@@ -4,6 +4,7 @@ use std::sync::PoisonError;
 
 use maud::{DOCTYPE, Markup, html};
 
+use crate::assets::{ICON, SCRIPT, STYLE};
 use crate::icons::{SHAPES, icon};
 use crate::links::{CHANGES, CONSTRAINTS, CREATE, EDIT, FENCING, MANUAL, OPTIONS, PRACTICE};
 use crate::session::{Rights, Session, User};
@@ -91,9 +92,9 @@ fn document(title: &str, body: &Markup) -> Markup {
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 meta name="color-scheme" content="light dark";
                 title { (title) " · pengine" }
-                link rel="icon" href="/icon.svg" type="image/svg+xml";
-                link rel="stylesheet" href="/console.css";
-                script src="/console.js" defer {}
+                link rel="icon" href=(ICON.url()) type="image/svg+xml";
+                link rel="stylesheet" href=(STYLE.url());
+                script src=(SCRIPT.url()) defer {}
             }
             body { (body) (SHAPES) }
         }

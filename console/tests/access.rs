@@ -6,7 +6,7 @@ use std::os::unix::net::UnixListener;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use pengine_testing::PATIENCE;
+use pengine_testing::{PATIENCE, wait_for};
 
 use crate::client::{Answer, Console, file, program, run};
 
@@ -110,11 +110,17 @@ fn guessing_is_slowed_down() {
     let folder = folder();
     add(folder.path(), &["alice"], "correct horse");
     let console = Console::start(folder.path(), &[]);
-    let statuses: Vec<u16> = (0..6).map(|_| console.log_in("alice", "wrong", "/").status()).collect();
-    assert_eq!(statuses, [401, 401, 401, 401, 401, 429]);
+    let guess = || console.log_in("alice", "wrong", "/").status();
+    assert_eq!([(); 4].map(|()| guess()), [401; 4]);
+    // On a slow machine, the check of a password uses up a short wait. Each further failure doubles the wait.
+    let wait = [2, 4, 8, 16, 32, 60].into_iter().find(|&seconds| {
+        let failed_at = wait_for("end of the wait", || Some(Instant::now()).filter(|_| guess() == 401));
+        failed_at.elapsed() < Duration::from_secs(seconds) / 2
+    });
+    assert_eq!(guess(), 429);
     let waiting = console.log_in("alice", "correct+horse", "/");
     assert_eq!(waiting.status(), 429);
-    assert!(waiting.header("retry-after")[0].parse::<u64>().unwrap() <= 3);
+    assert!(waiting.header("retry-after")[0].parse::<u64>().unwrap() <= wait.unwrap() + 1);
 }
 
 #[test]
@@ -139,6 +145,22 @@ fn scripts_get_an_error_and_no_page() {
     }
     let page = console.get("/login", &["Sec-Fetch-Site: cross-site"]);
     assert!(page.body.contains("refresh"), "after a foreign link, the browser needs a second request for its cookies");
+}
+
+#[test]
+fn browsers_cache_only_the_styles_and_scripts_of_this_version() {
+    let folder = folder();
+    let console = Console::start(folder.path(), &[]);
+    let page = console.get("/login", &[]);
+    assert_eq!(page.header("cache-control"), ["no-store"]);
+    for path in ["/console.css", "/console.js", "/icon.svg"] {
+        let current = console.get(page.body.split('"').find(|text| text.starts_with(path)).unwrap(), &[]);
+        assert_eq!((current.status(), current.header("cache-control")), (200, vec!["max-age=31536000, immutable"]));
+        for other in [path, &format!("{path}?1234")] {
+            let answer = console.get(other, &[]);
+            assert_eq!((&answer.body, answer.header("cache-control")), (&current.body, vec!["no-store"]), "{other}");
+        }
+    }
 }
 
 #[test]

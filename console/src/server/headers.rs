@@ -6,6 +6,8 @@ use axum::http::header::{
 };
 use axum::response::Response;
 
+use crate::assets::KEEP_FOR_A_YEAR;
+
 /// Only what the console itself serves may be shown or run.
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self'; form-action 'self'; \
                       base-uri 'none'; frame-ancestors 'none'";
@@ -18,9 +20,11 @@ pub(super) async fn add(mut response: Response) -> Response {
         (X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (X_FRAME_OPTIONS, "DENY"),
         (REFERRER_POLICY, "no-referrer"),
-        (CACHE_CONTROL, "no-store"),
     ] {
         headers.insert(name, HeaderValue::from_static(value));
+    }
+    if headers.get(CACHE_CONTROL).is_none_or(|value| value != KEEP_FOR_A_YEAR) {
+        headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
     }
     response
 }
