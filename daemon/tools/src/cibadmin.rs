@@ -146,6 +146,7 @@ impl Tool for Cibadmin {
             && session.file().is_none()
             && WriteBack::is_shape(scope, top_of(&fragment))
             && let Some(pcs) = piping_pcs(getpid().as_raw_nonzero().get())
+                .map_err(|error| ToolError::failed(format!("can't find the calling program in /proc: {error}")))?
         {
             session.rename_program(&pcs);
             let edit = WriteBack::find(session, &pcs, top_of(&fragment), |_| ())?;

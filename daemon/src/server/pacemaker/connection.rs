@@ -77,7 +77,7 @@ pub(super) async fn serve(
     // The client is waiting for the handshake, so its process still exists.
     let named_user = named_user::of_process(client.pid).await;
     let may_replace = service == IpcService::Cib { may_change: true };
-    let pcs = if may_replace { spawn_blocking(move || piping_pcs(client.pid)).await? } else { None };
+    let pcs = if may_replace { spawn_blocking(move || piping_pcs(client.pid)).await?? } else { None };
     let size = shared.message_size.choose(wanted_size);
     let channel = timeout(SEND_TIME, Channel::open(&mut stream, name, client, Grantee::Client, size)).await??;
     let caller = Caller {

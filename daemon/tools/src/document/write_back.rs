@@ -1,24 +1,37 @@
 //! Some commands of `pcs` read the CIB, edit it, and replace the whole configuration. This keeps what others have changed meanwhile (NODE-65).
 
 use std::fs;
+use std::io::{self, ErrorKind};
 
 use pengine::Cib;
 use pengine::cib::{EditableCib, ElementRef, write_xml};
 use pengine_control::Refusal;
+use rustix::io::Errno;
 
 use super::{epochs, parse, replace, version_of};
 use crate::session::{Session, ToolError};
 
 /// The name under which the changes of a process are saved, such as `pcs[4711]`, if `pcs` pipes XML to it. `pcs` names a file instead when
 /// a person pushes one. A process that is out of sight, as in another container, counts as any other caller.
-#[must_use]
-pub fn piping_pcs(process: i32) -> Option<String> {
-    let read = |process: &str, file: &str| fs::read_to_string(format!("/proc/{process}/{file}")).ok();
+pub fn piping_pcs(process: i32) -> io::Result<Option<String>> {
     let process = process.to_string();
-    read(&process, "cmdline").filter(|line| line.split('\0').any(|word| word == "--xml-pipe"))?;
-    let status = read(&process, "status")?;
-    let parent = status.lines().find_map(|line| line.strip_prefix("PPid:"))?.trim();
-    (read(parent, "comm")? == "pcs\n").then(|| format!("pcs[{parent}]"))
+    if !read_proc(&process, "cmdline")?.is_some_and(|line| line.split('\0').any(|word| word == "--xml-pipe")) {
+        return Ok(None);
+    }
+    let Some(status) = read_proc(&process, "status")? else { return Ok(None) };
+    let parent = status.lines().find_map(|line| line.strip_prefix("PPid:")).ok_or(ErrorKind::InvalidData)?.trim();
+    Ok(read_proc(parent, "comm")?.filter(|name| name == "pcs\n").map(|_| format!("pcs[{parent}]")))
+}
+
+/// A file about a process. None if the process has ended or is hidden.
+fn read_proc(process: &str, file: &str) -> io::Result<Option<String>> {
+    match fs::read(format!("/proc/{process}/{file}")) {
+        Ok(bytes) => Ok(Some(String::from_utf8_lossy(&bytes).into_owned())),
+        Err(error) => match Errno::from_io_error(&error) {
+            Some(Errno::NOENT | Errno::SRCH | Errno::ACCESS | Errno::PERM) => Ok(None),
+            _ => Err(error),
+        },
+    }
 }
 
 /// An edit that `pcs` has made in a CIB that it has read from the cluster.
