@@ -4,8 +4,8 @@
 //! of the format, and the configuration as text. The second one is the state, in that format.
 //! Since format 8, it is compressed with deflate.
 //!
-//! The code that writes and reads the state is 40 % of this crate's, and no program of ours calls it. `#[inline]` leaves it to the callers
-//! to compile it.
+//! The code that writes and reads the state is 40 % of this crate's, and no program of ours calls it. In a release build, `inline` leaves it
+//! to the callers to compile it. A debug build compiles it here, because several tests and examples would each do so again.
 
 mod fields;
 mod format_2;
@@ -30,7 +30,7 @@ const FORMAT: u32 = 8;
 impl Controller {
     /// All that the controller knows, with its open jobs and timers. This includes the parameters of resources, so it may have passwords.
     #[must_use]
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline)]
     pub fn save(&self) -> Vec<u8> {
         let mut body = Vec::new();
         // Writing into memory can't fail.
@@ -49,7 +49,7 @@ impl Controller {
     /// # Errors
     ///
     /// The bytes are damaged, or a newer release has saved them in a format that this one doesn't know.
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline)]
     pub fn resume(saved: &[u8], now: Time) -> Result<Self, Error> {
         let state = read_state(saved)?;
         Ok(Self { state: State { clock: state.clock.resumed_at(now), ..state } })
@@ -61,7 +61,7 @@ impl Controller {
     /// # Errors
     ///
     /// Those of [`Self::resume`].
-    #[inline]
+    #[cfg_attr(not(debug_assertions), inline)]
     pub fn restore(saved: &[u8], now: Time) -> Result<Self, Error> {
         let state = read_state(saved)?;
         Ok(Self { state: State { clock: state.clock.continued_at(now), ..state } })
@@ -79,7 +79,7 @@ impl Controller {
     }
 }
 
-#[inline]
+#[cfg_attr(not(debug_assertions), inline)]
 fn read_state(saved: &[u8]) -> Result<State, Error> {
     ciborium::from_reader(&*present_state(saved)?).map_err(|_| Error::Damaged)
 }
