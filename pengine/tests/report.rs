@@ -224,7 +224,7 @@ fn tell(page: &str, script: &str) -> Vec<String> {
 
 /// Opens the first of these files in a browser, and returns what the page told.
 fn told(files: &[(&str, &str)]) -> Vec<String> {
-    let browser = ["chromium", "chromium-browser", "google-chrome"]
+    let browser = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]
         .into_iter()
         .find(|name| Command::new(name).arg("--version").output().is_ok_and(|output| output.status.success()));
     let Some(browser) = browser else {

@@ -4,6 +4,7 @@ use pengine::Passes;
 use pengine::config::{Config, Fencing, Resource, secs};
 use pengine_controller::{Change, Event};
 use pengine_test_world::World;
+use pengine_testing::sample;
 
 const HOSTS: usize = 8;
 
@@ -28,7 +29,7 @@ fn passes(world: &mut World, event: impl FnOnce(&mut World)) -> [usize; 5] {
 
 #[test]
 fn an_event_makes_few_whole_passes_in_a_fleet_of_any_size() {
-    for vms in [200, 400] {
+    for vms in [200, 400].into_iter().step_by(sample::step()) {
         let hosts: Vec<String> = (0..HOSTS).map(|number| format!("host{number}")).collect();
         let config = Config::builder().nodes(&hosts).fencing(Fencing::ByCaller).resources((0..vms).map(vm));
         let world = &mut World::new(&config.build().unwrap());

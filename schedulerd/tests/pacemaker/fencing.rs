@@ -10,11 +10,13 @@ use super::site::Site;
 use super::web::{is_whole, server};
 
 /// How many small services are moved all the time.
-const FLAGS: usize = 20;
+fn flag_count() -> usize {
+    if is_thorough() { 20 } else { 6 }
+}
 
 #[test]
 fn three_machines_with_fencing() {
-    let flags: String = (0..FLAGS).map(|number| flag(&format!("flag-{number}"))).collect();
+    let flags: String = (0..flag_count()).map(|number| flag(&format!("flag-{number}"))).collect();
     let resources = web_service() + clones() + power_switch() + &flags;
     let site = super::site(3, Scheduler::Ours, &cib(&[], &resources, ""));
     settle(&site, "web service");
@@ -28,7 +30,7 @@ fn three_machines_with_fencing() {
 fn settle(site: &Site, what: &str) {
     site.settled(what, |status| {
         let runs = |number| status.places(&format!("flag-{number}"), "Started").len() == 1;
-        status.nodes.len() == 3 && is_whole(status) && status.places("power", "Started").len() == 1 && (0..FLAGS).all(runs)
+        status.nodes.len() == 3 && is_whole(status) && status.places("power", "Started").len() == 1 && (0..flag_count()).all(runs)
     });
     assert_eq!(site.doubles(), None, "{what}");
 }

@@ -2,6 +2,8 @@
 
 use std::time::Instant;
 
+use pengine_testing::sample;
+
 use super::configuration::{cib, clones, web_service};
 use super::machine::Scheduler;
 use super::site::Site;
@@ -131,7 +133,7 @@ fn changes(site: &Site) {
 
 /// `pacemakerd` starts the program again, and Pacemaker goes on deciding.
 fn supervision(site: &Site) {
-    for _ in 0..2 {
+    for _ in 0..sample::of(2) {
         keep(site, "scheduler killed", |status| {
             let node = status.deciding().unwrap();
             // Without this, the other node may take the node for lost (SVC-5).

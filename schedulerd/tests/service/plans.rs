@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use pengine_testing::controller::{Client, Form};
+use pengine_testing::sample;
 
 use crate::support::cib::cib;
 use crate::support::isolated::isolated;
@@ -82,10 +83,10 @@ fn memory_stays_constant() {
     isolated(|| {
         let service = Service::start(&[]);
         let mut client = Client::connect(Form::Compressing).unwrap();
-        let mut plans = |count: usize| (0..count).for_each(|_| drop(client.plan(&cib(20))));
+        let mut plans = |count: u64| (0..count).for_each(|_| drop(client.plan(&cib(20))));
         plans(200);
         let before = service.status("VmRSS");
-        plans(2000);
+        plans(sample::of(2000));
         let after = service.status("VmRSS");
         assert!(after < before + 1000, "{before} kB became {after} kB");
     });

@@ -1,6 +1,8 @@
 //! How many messages a cluster needs, and how long its reactions take. 32 nodes with 1,000 resources are slow in an unoptimized
 //! build, so only `PENGINE_LARGE=1` includes them.
 
+use pengine_testing::sample::is_thorough;
+
 use super::POWER;
 use crate::simulation::site::Site;
 use crate::simulation::world::World;
@@ -49,7 +51,10 @@ fn costs(nodes: u32, services: u32) -> ([Cost; 2], u64) {
 
 #[test]
 fn messages_grow_evenly() {
-    let mut sizes = vec![(4, 32), (8, 64), (16, 128)];
+    let mut sizes = vec![(4, 32), (8, 64)];
+    if is_thorough() {
+        sizes.push((16, 128));
+    }
     if std::env::var_os("PENGINE_LARGE").is_some() {
         sizes.push((32, 1_000));
     }

@@ -17,7 +17,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::thread::{available_parallelism, scope};
 
-use pengine_testing::sample::is_thorough;
+use pengine_testing::sample::{is_thorough, number_in};
 
 use super::chance::Detour;
 use clusters::{CLUSTERS, Cluster};
@@ -45,7 +45,7 @@ impl Selection {
         if let Some(name) = text_in("PENGINE_CASE") {
             return Self::Case(name);
         }
-        let Some(share) = number_in("PENGINE_SWEEP") else { return Self::Share { faults: quick.to_vec(), detours } };
+        let Some(share) = share_in("PENGINE_SWEEP") else { return Self::Share { faults: quick.to_vec(), detours } };
         let mut faults = whole.to_vec();
         *faults.last_mut().unwrap() *= share;
         Self::Share { faults, detours }
@@ -87,10 +87,10 @@ fn text_in(variable: &str) -> Option<String> {
     std::env::var_os(variable).map(|text| text.to_string_lossy().into_owned())
 }
 
-fn number_in(variable: &str) -> Option<u64> {
-    let number = |text: String| text.parse().ok().filter(|&number| number > 0);
-    text_in(variable)
-        .map(|text| number(text).unwrap_or_else(|| panic!("set {variable} to 1 for all cases, or to N for one in N")))
+fn share_in(variable: &str) -> Option<u64> {
+    let share = number_in(variable);
+    assert_ne!(share, Some(0), "set {variable} to 1 for all cases, or to N for one in N");
+    share
 }
 
 /// The scripts that `PENGINE_SCRIPTS` names, or else all.
@@ -265,7 +265,7 @@ fn single_faults_do_no_harm() {
 
 #[test]
 fn all_pairs_of_faults_do_no_harm_to_a_change_or_a_fencing() {
-    let detours = number_in("PENGINE_DETOURS").unwrap_or(DETOURS_OF_ALL_PAIRS);
+    let detours = share_in("PENGINE_DETOURS").unwrap_or(DETOURS_OF_ALL_PAIRS);
     sweep(Selection::of(&[200, 200], &[1, 1], detours), |script| WITH_ALL_PAIRS.contains(&script.name));
 }
 
