@@ -47,7 +47,8 @@ fn folder_with(name: &str, bytes: impl AsRef<[u8]>) -> tempfile::TempDir {
 
 #[test]
 fn every_command_takes_the_file_by_position_and_as_an_option() {
-    let folder = folder_with("a.xml", CIB);
+    // Without a date in the file, two reports differ if they are made in different seconds.
+    let folder = folder_with("a.xml", CIB.replace("<cib ", r#"<cib execution-date="1700000000" "#));
     for (command, rest) in [("simulate -R", ""), ("audit", ""), ("report", ""), ("check", ""), ("explain web", " --node köln")] {
         let by_position = pengine(folder.path(), &format!("{command} a.xml{rest}"));
         let has_no_error = by_position.2.lines().all(|line| line.contains("no recurring monitor for web"));
