@@ -77,6 +77,12 @@ impl Controller {
         let cib = Cib::parse(open(saved)?.1).map_err(|_| Error::Damaged)?;
         Ok(Config::in_use(&cib))
     }
+
+    /// The state of a saved controller in CBOR, after its migrations. Tests use it to see that restoring loses nothing.
+    #[doc(hidden)]
+    pub fn saved_state(saved: &[u8]) -> Result<Cow<'_, [u8]>, Error> {
+        present_state(saved)
+    }
 }
 
 #[cfg_attr(not(debug_assertions), inline)]
@@ -116,60 +122,4 @@ fn migrated(state: &[u8], migration: fn(Value) -> Option<Value>) -> Option<Vec<u
     let mut bytes = Vec::new();
     ciborium::into_writer(&migration(ciborium::from_reader(state).ok()?)?, &mut bytes).ok()?;
     Some(bytes)
-}
-
-#[cfg(test)]
-#[allow(clippy::unwrap_used)]
-mod tests {
-    use std::fs;
-    use std::path::Path;
-
-    use super::*;
-
-    /// The path of something in the first value that the second one lacks.
-    fn first_loss(saved: &Value, kept: &Value) -> Option<String> {
-        match (saved, kept) {
-            (Value::Map(saved), Value::Map(kept)) => saved.iter().enumerate().find_map(|(index, (key, value))| {
-                // A key that is no text may have new fields itself.
-                let kept = if key.is_text() { kept.iter().find(|(other, _)| other == key) } else { kept.get(index) };
-                let loss = kept.map_or(Some(String::new()), |kept| first_loss(key, &kept.0).or(first_loss(value, &kept.1)));
-                loss.map(|path| format!("/{}{path}", key.as_text().unwrap_or("*")))
-            }),
-            (Value::Array(saved), Value::Array(kept)) if saved.len() == kept.len() => {
-                saved.iter().zip(kept).find_map(|(saved, kept)| first_loss(saved, kept))
-            }
-            _ => (saved != kept).then(String::new),
-        }
-    }
-
-    /// Serde silently skips a field that was renamed or removed.
-    #[test]
-    fn the_types_keep_all_that_a_release_has_saved() {
-        let entries = |directory: &Path| fs::read_dir(directory).unwrap().map(|entry| entry.unwrap().path());
-        let releases = entries(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/saved")).filter(|path| path.is_dir());
-        let files: Vec<_> = releases.flat_map(|path| entries(&path)).filter(|file| file.extension().unwrap() == "bin").collect();
-        assert!(!files.is_empty());
-        for file in files {
-            let saved = fs::read(&file).unwrap();
-            let bytes = present_state(&saved).unwrap();
-            let state = ciborium::from_reader::<State, _>(&*bytes);
-            assert!(state.is_ok(), "{} needs a migration: {state:?}", file.display());
-            let loss = first_loss(&ciborium::from_reader(&*bytes).unwrap(), &Value::serialized(&state.unwrap()).unwrap());
-            assert_eq!(loss, None, "{} needs a migration", file.display());
-        }
-    }
-
-    #[test]
-    fn a_newer_format_gives_only_its_configuration() {
-        let now = Time::from_secs(0);
-        let config = Config::builder().nodes(["a"]).fencing(pengine::config::Fencing::ByCaller).build().unwrap();
-        let saved = Controller::new(&config, now).unwrap().save();
-        let (_, configuration, state) = open(&saved).unwrap();
-        let mut body = Vec::new();
-        ciborium::into_writer(&(format!("format/{}", FORMAT + 1), configuration), &mut body).unwrap();
-        body.extend(state);
-        let newer = [MARK, &md5::compute(&body).0, &body].concat();
-        assert_eq!(Controller::restore(&newer, now).unwrap_err(), Error::OtherVersion);
-        assert!(Controller::saved_config(&newer).is_ok());
-    }
 }

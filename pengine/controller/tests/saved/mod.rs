@@ -3,6 +3,7 @@
 //! Each directory `by-COMMIT` has two files for each of the [`situations`]: the saved bytes, and a record. The record says what the
 //! machines were running, what the release knew after restoring the bytes, and what it did then.
 
+mod formats;
 mod situations;
 
 use std::fs;
