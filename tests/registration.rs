@@ -45,17 +45,36 @@ fn each_test_has_the_attribute_of_the_harness() {
     }
 }
 
-#[test]
-fn libraries_without_a_test_program_have_no_tests() {
+/// The source files of the libraries that have this line in their manifest, each after that manifest.
+fn sources_of_libraries_with(setting: &str) -> Vec<(PathBuf, PathBuf)> {
+    let mut sources = Vec::new();
     for manifest in files(root(), "toml") {
         let text = fs::read_to_string(&manifest).unwrap();
         let library = text.split("\n\n").find(|table| table.starts_with("[lib]")).unwrap_or_default();
-        // The package in `tests/units` runs those of the engine.
-        if library.lines().any(|line| line == "test = false") && !manifest.ends_with("pengine/engine/Cargo.toml") {
-            for file in files(&manifest.with_file_name("src"), "rs") {
-                let has_tests = contains(&file, "#[test]") || contains(&file, "#[tokio::test");
-                assert!(!has_tests, "{} has tests: remove 'test = false' from {}", file.display(), manifest.display());
-            }
+        // The package in `tests/units` runs the unit tests of the engine, and has no sources of its own.
+        let is_engine = ["pengine/engine/Cargo.toml", "tests/units/Cargo.toml"].iter().any(|path| manifest.ends_with(path));
+        if library.lines().any(|line| line == setting) && !is_engine {
+            sources.extend(files(&manifest.with_file_name("src"), "rs").into_iter().map(|file| (manifest.clone(), file)));
         }
+    }
+    sources
+}
+
+#[test]
+fn libraries_without_a_test_program_have_no_tests() {
+    for (manifest, file) in sources_of_libraries_with("test = false") {
+        let has_tests = contains(&file, "#[test]") || contains(&file, "#[tokio::test");
+        assert!(!has_tests, "{} has tests: remove 'test = false' from {}", file.display(), manifest.display());
+    }
+}
+
+#[test]
+fn libraries_without_doctests_have_no_examples() {
+    for (manifest, file) in sources_of_libraries_with("doctest = false") {
+        let source = fs::read_to_string(&file).unwrap();
+        let fences =
+            source.lines().map(str::trim).filter_map(|line| line.strip_prefix("/// ```").or(line.strip_prefix("//! ```")));
+        let has_examples = fences.step_by(2).any(|language| language != "text");
+        assert!(!has_examples, "{} has examples: remove 'doctest = false' from {}", file.display(), manifest.display());
     }
 }

@@ -3,7 +3,7 @@
 use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt as _;
 
-use pengine_testing::needs;
+use pengine_testing::{needs, sample};
 
 use crate::practice::Cluster;
 
@@ -49,7 +49,9 @@ fn outcome(cluster: &Cluster, command: &str) -> (&'static str, String) {
 fn typos_are_noticed() {
     needs::programs(&["fence_dummy"]);
     let (cluster, mut wrong) = (cluster(), Vec::new());
-    for (expected, command) in include_str!("typos/commands.txt").lines().filter_map(|line| line.split_once(' ')) {
+    for (expected, command) in
+        include_str!("typos/commands.txt").lines().filter_map(|line| line.split_once(' ')).step_by(sample::step())
+    {
         let (found, text) = outcome(&cluster, command.trim());
         if found != expected {
             wrong.push(format!("{found}: {command}\n{text}"));

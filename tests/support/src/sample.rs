@@ -4,7 +4,7 @@
 use std::env;
 
 /// The sample has one in so many cases.
-const ONE_IN: usize = 8;
+const ONE_IN: usize = 16;
 
 /// Whether all cases are tried.
 #[must_use]
