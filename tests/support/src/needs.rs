@@ -5,6 +5,7 @@
 use std::env;
 use std::panic::{UnwindSafe, catch_unwind, resume_unwind};
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 /// Why a test has ended early.
 pub(crate) struct Unmet {
@@ -59,6 +60,12 @@ pub fn root() {
 pub fn programs(names: &[&str]) {
     if let Some(name) = names.iter().find(|name| !has_program(name)) {
         not_installed(&format!("the program {name}"));
+    }
+    if names.contains(&"crm") && !rustix::process::geteuid().is_root() {
+        let output = Command::new("crm").arg("--version").output().unwrap();
+        if !output.status.success() {
+            not_offered("a crmsh that starts; it doesn't for a user who may not write its log");
+        }
     }
 }
 
