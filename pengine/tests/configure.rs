@@ -248,8 +248,6 @@ fn each_command_has_examples_that_work() {
 #[test]
 fn crmsh_reads_what_is_written() {
     needs::programs(&["crm"]);
-    // crmsh fails if it can't write its log in /var/log.
-    needs::root();
     let scratch = Scratch::new("pacemaker-3.9");
     let text = r#"node alice utilization cpu=4
 # the address
