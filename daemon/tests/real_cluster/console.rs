@@ -198,6 +198,8 @@ async fn repair(page: &Page, site: &Site) {
     on_all(&format!("cp {SERVER_CONFIGURATION} /srv/intact && echo damaged >>{SERVER_CONFIGURATION}"));
     let active = site.active();
     site.machines()[&active].signal("KILL", "nginx");
+    // The monitor fails first, and the page of a service shows the moment when it was opened.
+    site.status_when("failed start", |status| status.failures.iter().any(|failure| failure.operation == "start"));
     page.has(&in_state(SERVER, "failed")).await;
     page.press("Why?").await;
     page.has(&format!("//h1[.='{SERVER}']")).await;
