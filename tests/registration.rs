@@ -45,7 +45,7 @@ fn each_test_has_the_attribute_of_the_harness() {
     }
 }
 
-/// The source files of the libraries that have this line in their manifest, each after that manifest.
+/// Pairs of a manifest and a source file, for all libraries that have this setting.
 fn sources_of_libraries_with(setting: &str) -> Vec<(PathBuf, PathBuf)> {
     let mut sources = Vec::new();
     for manifest in files(root(), "toml") {

@@ -64,7 +64,7 @@ pub fn programs(names: &[&str]) {
     if names.contains(&"crm") && !rustix::process::geteuid().is_root() {
         let output = Command::new("crm").arg("--version").output().unwrap();
         if !output.status.success() {
-            not_offered("a crmsh that starts; it doesn't for a user who may not write its log");
+            not_offered("a working crmsh; it fails to start if this user can't write its log");
         }
     }
 }

@@ -5,7 +5,7 @@
 //! Since format 8, it is compressed with deflate.
 //!
 //! The code that writes and reads the state is 40 % of this crate's, and no program of ours calls it. In a release build, `inline` leaves it
-//! to the callers to compile it. A debug build compiles it here, because several tests and examples would each do so again.
+//! to the callers to compile it. A debug build compiles it here, so that tests and examples can share it.
 
 mod fields;
 mod format_2;

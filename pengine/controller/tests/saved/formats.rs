@@ -1,4 +1,4 @@
-//! The bytes of earlier and later releases. These are no unit tests, because those would compile the serialization a second time.
+//! The bytes of earlier and later releases. As unit tests, these would compile the serialization a second time.
 
 use std::fs;
 use std::path::Path;
