@@ -236,7 +236,7 @@ impl World {
         if let Some(running) = self.machine_mut(node).orphans.running.remove(&id) {
             return drop(self.executor(node).running.insert(id, running));
         }
-        let (call, place) = (Call::of(node, node, call, self.now), self.all_calls.len());
+        let (call, place) = (self.new_call(node, node, call), self.all_calls.len());
         let is_in_the_way = |other: &&Call| other.resource == call.resource && !call.is_of_device;
         let overlap = self.running_calls(node).find(is_in_the_way).map(|other| other.action.clone());
         let running = Running { call: place, tools: self.tools_of(&call).into(), stage: Stage::Held, times_out_at, sender: None };
@@ -252,11 +252,17 @@ impl World {
 
     pub(super) fn begin_remote_call(&mut self, remote: u32, sender: Sender, call: AgentCall) {
         let (place, times_out_at) = (self.all_calls.len(), self.now + u64::from(call.timeout_ms));
-        self.all_calls.push(Call::of(remote, sender.host, call, self.now));
+        let call = self.new_call(remote, sender.host, call);
+        self.all_calls.push(call);
         self.record(remote, Event::Began(place));
         let running =
             Running { call: place, tools: VecDeque::new(), stage: self.work(place), times_out_at, sender: Some(sender) };
         self.machine_mut(remote).orphans.running.insert(unclaimed(place), running);
+    }
+
+    fn new_call(&mut self, node: u32, host: u32, call: AgentCall) -> Call {
+        let fault = self.next_fault.take_if(|(resource, action, _)| *resource == call.resource && *action == call.action);
+        Call { fault: fault.map(|(.., fault)| fault), ..Call::of(node, host, call, self.now) }
     }
 
     /// The requests that an agent makes in a call.

@@ -62,6 +62,8 @@ pub struct Daemon {
     /// It does nothing before this moment.
     wakes_at: u64,
     ticks_at: Option<u64>,
+    /// Its timers stand still until this moment.
+    ticks_from: u64,
     pub(super) feeds_at: Option<u64>,
 }
 
@@ -171,6 +173,7 @@ impl World {
             has_quorum: None,
             wakes_at: 0,
             ticks_at: None,
+            ticks_from: 0,
             feeds_at: self.site.watchdog_ms.map(|_| self.now),
         };
         self.machine_mut(node).daemon = Some(daemon);
@@ -214,6 +217,16 @@ impl World {
         daemon.wakes_at = daemon.wakes_at.max(until);
         self.record(node, Event::Hangs(span_ms));
         self.note_frozen_daemon(node);
+    }
+
+    /// All daemons begin a new term, which ends their transition, and decide nothing for a while.
+    pub(super) fn interrupt_cluster(&mut self, span_ms: u64) {
+        let view = View { members: self.nodes().map(node_id).collect(), quorum: true };
+        self.record(0, Event::Note(format!("the cluster waits for {span_ms} ms")));
+        for node in self.nodes() {
+            self.daemon_mut(node).unwrap().ticks_from = self.now + span_ms;
+            self.post(node, NodeEvent::ViewChanged(view.clone()));
+        }
     }
 
     fn end_daemon(&mut self, node: u32, is_in_order: bool) {
@@ -348,7 +361,7 @@ impl World {
             daemon.effects.extend(step.effects);
             daemon.inputs = step.inputs;
         }
-        daemon.ticks_at = daemon.node.deadline().map(|due| due.saturating_sub(skew_ms(node)));
+        daemon.ticks_at = daemon.node.deadline().map(|due| due.saturating_sub(skew_ms(node)).max(daemon.ticks_from));
         let memo = daemon.node.take_memo();
         if let Some((term, position)) = daemon.node.clustered().and_then(|node| node.term().zip(node.replica().position())) {
             daemon.terms.insert(term);

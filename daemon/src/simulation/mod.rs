@@ -35,6 +35,7 @@ mod costs;
 mod daemons;
 mod devices;
 mod disk;
+mod drawn;
 mod forecasts;
 mod judge;
 mod lives;

@@ -50,14 +50,18 @@ impl World {
 
     /// Starts the machines and daemons that don't run, and waits for a while. Returns the place of the first call in that time.
     pub fn look_after(&mut self) -> usize {
+        self.start_what_is_down();
+        let first_call = self.all_calls.len();
+        self.run_for(LOOK_MS);
+        first_call
+    }
+
+    pub fn start_what_is_down(&mut self) {
         for node in self.nodes().filter(|&node| self.is_fenced_unnoticed(node)).collect::<Vec<_>>() {
             self.reset(node);
         }
         let stopped: Vec<u32> = self.places().filter(|&node| node <= REMOTE && !self.has_daemon(node)).collect();
         stopped.into_iter().for_each(|node| self.boot(node));
-        let first_call = self.all_calls.len();
-        self.run_for(LOOK_MS);
-        first_call
     }
 
     /// Whether a node has lost its storage, and the caller of the device has ended before the node heard of it. Only running

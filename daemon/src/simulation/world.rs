@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use super::agents::{Executor, Faults, Role};
+use super::agents::{Executor, Fault, Faults, Role};
 use super::chance::{Chance, Random};
 use super::corosync::Corosync;
 use super::daemons::Daemon;
@@ -74,6 +74,8 @@ pub struct World {
     /// How many steps there were since time has last passed.
     pub(super) steps_at_once: u32,
     pub(super) faults: Faults,
+    /// A fault for only the next call of this resource and action.
+    pub(super) next_fault: Option<(&'static str, &'static str, Fault)>,
     /// The last number that a request or the run of a daemon has got.
     pub(super) last_number: u64,
     /// The document and the shared state at each position of each term.
@@ -100,6 +102,7 @@ impl World {
             chance: Box::new(Random::new(site.seed)),
             steps_at_once: 0,
             faults: Faults::default(),
+            next_fault: None,
             last_number: 0,
             documents: BTreeMap::new(),
             machines: (1..=site.nodes).map(machine).chain(remotes).collect(),

@@ -10,5 +10,6 @@ exec >/dev/null 2>&1 # the rig waits for this
 wait $!
 status=$?
 read -r now _ </proc/uptime
+! rm "/run/drill/$name.unseen" || now="$now #"
 echo "$now $node $name ends $status" >>/srv/trace
 rm "/run/drill/$name.pid"

@@ -5,7 +5,7 @@
 //! of its step. `~0.1` means that the first choice after the fault has its second outcome; see [`Detour`].
 
 mod clusters;
-mod faults;
+pub(super) mod faults;
 mod run;
 mod scripts;
 

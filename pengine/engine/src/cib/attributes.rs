@@ -51,7 +51,8 @@ const ATTRIBUTES: &[(&[&str], &str)] = &[
 ];
 
 /// The attributes that an element may have; `None` for elements that aren't checked.
-pub(crate) fn attributes_of(element: &str) -> Option<impl Iterator<Item = &'static str> + Clone> {
+#[must_use]
+pub fn attributes_of(element: &str) -> Option<impl Iterator<Item = &'static str> + Clone> {
     let known = ATTRIBUTES.iter().find(|(elements, _)| elements.contains(&element));
     known.map(|(_, attributes)| attributes.split_ascii_whitespace())
 }

@@ -72,7 +72,8 @@ pub use scalar::{LeadingInteger, leading_integer, parse_integer};
 #[cfg(feature = "check")]
 pub(crate) use setting_table::ON_FAIL;
 pub use setting_table::{CLONE_ATTRIBUTES, FENCE_PARAMETERS, META_ATTRIBUTES};
-pub(crate) use setting_table::{ELEMENT_ATTRIBUTES, RARE_ATTRIBUTES};
+#[doc(hidden)]
+pub use setting_table::{ELEMENT_ATTRIBUTES, RARE_ATTRIBUTES};
 #[doc(hidden)]
 pub use ties::{RESOURCE_REFERENCES, Tie, TieGraph, TieKind, makes_node, names_in, resources_share_capacity};
 #[doc(hidden)]
@@ -80,7 +81,8 @@ pub use tree::Element;
 #[doc(hidden)]
 pub use version::compare_versions;
 
-pub(crate) use attributes::attributes_of;
+#[doc(hidden)]
+pub use attributes::attributes_of;
 use datetime::DateTime;
 #[cfg(feature = "check")]
 pub(crate) use document::parse_document;

@@ -39,7 +39,7 @@ pub const CLONE_ATTRIBUTES: &[KnownOption] = &[
 
 /// Meta-attributes that few people choose. All are for clones, and `ordered` is for groups, too.
 #[rustfmt::skip]
-pub(crate) const RARE_ATTRIBUTES: &[KnownOption] = &[
+pub const RARE_ATTRIBUTES: &[KnownOption] = &[
     option("ordered", "", Boolean, "Start the members or instances one after the other"),
     option("clone-min", "0", Integer, "How many instances must run before what is ordered after the clone starts"),
     option("promoted-node-max", "1", Integer, "How many instances may be promoted on one node"),
@@ -51,7 +51,7 @@ pub(crate) const ON_FAIL: &[&str] = &["ignore", "block", "stop", "restart", "sta
 
 /// The XML attributes that change decisions, by the names of their elements. Those with the mildest effects come first.
 #[rustfmt::skip]
-pub(crate) const ELEMENT_ATTRIBUTES: &[(&str, KnownOption)] = {
+pub const ELEMENT_ATTRIBUTES: &[(&str, KnownOption)] = {
     const SCORES: &[&str] = &["INFINITY", "100", "-100", "-INFINITY"];
     const ROLES: &[&str] = &["Started", "Promoted", "Unpromoted"];
     const ACTIONS: &[&str] = &["start", "promote", "demote", "stop"];

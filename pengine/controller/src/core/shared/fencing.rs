@@ -63,7 +63,9 @@ impl SharedFencing {
         &self.active
     }
 
-    pub(crate) fn is_active(&self) -> bool {
+    /// Whether any fencing is under way.
+    #[must_use]
+    pub fn is_active(&self) -> bool {
         !self.active.is_empty()
     }
 

@@ -1,0 +1,102 @@
+//! The faults of the sweep in clusters with drawn settings.
+
+use std::collections::BTreeSet;
+
+use pengine::record::Entry;
+
+use super::life::{Life, QUIET_MS};
+use crate::core::base_name;
+use crate::simulation::recovery::RECOVERY_MS;
+use crate::simulation::site::number;
+use crate::simulation::sweep::faults::{self, Fault};
+use crate::simulation::trace::Event;
+use crate::simulation::world::World;
+
+/// How many lives there are by default, and how many faults are tried in each.
+const LIVES: u64 = 32;
+const CASES: usize = 5;
+/// For how long after the last event a fault may come, and how long it lasts, in milliseconds.
+const WINDOW_MS: u64 = 10_000;
+const UNREPAIRED_MS: u64 = 40_000;
+/// With these, an administrator accepts that a service starts while a lost node may still run it.
+const WITHOUT_PROTECTION: [(&str, &str); 5] = [
+    ("fencing-enabled", "false"),
+    ("startup-fencing", "false"),
+    ("no-quorum-policy", "ignore"),
+    ("requires", "nothing"),
+    ("requires", "quorum"),
+];
+
+/// All faults, each with the number of the step that it comes before.
+fn cases(mut world: World, end_ms: u64) -> Vec<(usize, Fault)> {
+    let mut cases: Vec<_> = faults::anywhere(&world).into_iter().map(|fault| (0, fault)).collect();
+    for number in 0.. {
+        let Some(step) = world.next_step(end_ms) else { break };
+        cases.extend(faults::before(&world, step).into_iter().map(|fault| (number, fault)));
+        world.take(step);
+    }
+    cases
+}
+
+fn live(seed: u64) {
+    let mut life = Life::new(seed);
+    let end_ms = life.world.now + WINDOW_MS;
+    let mut cases = life.chance.choose_multiple(cases(life.world.clone(), end_ms), CASES);
+    cases.sort_by_key(|(number, _)| *number);
+    let mut taken = 0;
+    for (number, fault) in cases {
+        (std::mem::replace(&mut taken, number)..number).for_each(|_| life.world.take(life.world.next_step(end_ms).unwrap()));
+        let mut world = life.world.clone();
+        world.allows_twice |= life.has_any(&WITHOUT_PROTECTION);
+        world.record(0, Event::Note(format!("the fault {fault} strikes")));
+        fault.strike(&mut world);
+        world.run_for(UNREPAIRED_MS);
+        world.repair();
+        recover(&mut world);
+        if !world.allows_twice {
+            check_knowledge(&mut world);
+        }
+    }
+}
+
+fn recover(world: &mut World) {
+    let end_ms = world.now + RECOVERY_MS;
+    loop {
+        world.start_what_is_down();
+        world.come_to_rest();
+        match world.is_whole() {
+            Ok(()) => return,
+            Err(reason) => assert!(world.now < end_ms, "the cluster doesn't recover: {reason}"),
+        }
+    }
+}
+
+/// The cluster knows each service that runs on an online node, and each monitor in its history really runs.
+fn check_knowledge(world: &mut World) {
+    let status = world.status(1);
+    let online: BTreeSet<u32> = status.nodes.iter().filter(|node| node.online).map(|node| number(&node.name)).collect();
+    for state in world.document(1).section("status").unwrap().children_named("node_state") {
+        let node = number(state.attr("uname").unwrap());
+        let mut unknown: BTreeSet<&str> = world.machine(node).services.keys().map(|service| base_name(service)).collect();
+        for entry in Entry::all_below(state).filter(|_| online.contains(&node)) {
+            let service = entry.element().parent().unwrap().id().unwrap();
+            if !entry.is_successful("stop") && !(entry.is_probe() && entry.exit_status() == 7) {
+                unknown.remove(base_name(service));
+            }
+            let mut recent = world.all_calls.iter().rev().take_while(|call| call.began_ms + QUIET_MS > world.now);
+            let runs = recent.any(|call| (call.node, &*call.resource, call.interval_ms) == (node, service, entry.interval_ms()));
+            let is_listed = entry.interval_ms() > 0 && entry.element().id() == Some(entry.key());
+            assert!(runs || !is_listed, "EXEC-4: the history of n{node} has {}, which doesn't run", entry.key());
+        }
+        assert!(
+            unknown.is_empty() || !online.contains(&node),
+            "NODE-1: the cluster doesn't know that {unknown:?} runs on n{node}"
+        );
+    }
+}
+
+/// NODE-1: nothing is active or promoted twice. EXEC-1: operations of a resource never overlap.
+#[test]
+fn faults_do_no_harm_with_any_settings() {
+    pengine_testing::lives::all_end_well(LIVES, live);
+}

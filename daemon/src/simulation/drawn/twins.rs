@@ -1,0 +1,169 @@
+//! The same life with and without a crash of daemons (NODE-51).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+
+use pengine::cib::ElementRef;
+
+use super::life::{Life, NOTE, QUIET_MS, Wish};
+use crate::simulation::steps::Step;
+use crate::simulation::sweep::faults;
+use crate::simulation::trace::Event;
+use crate::simulation::world::World;
+
+/// How many lives there are by default.
+const LIVES: u64 = 160;
+/// How long the daemons are away, in milliseconds.
+const PAUSE_MS: u64 = 1_000;
+/// For how long after the last event a crash may come, in milliseconds.
+const WINDOW_MS: u64 = 25_000;
+
+/// The lives that equal only a twin that waits, and those that can't be compared.
+static DELAYED: AtomicU64 = AtomicU64::new(0);
+static EXCUSED: AtomicU64 = AtomicU64::new(0);
+
+/// How a life has ended.
+#[derive(Debug)]
+struct Outcome {
+    /// The services with their roles, the monitors, and the attributes, of which fail counts are a part.
+    facts: BTreeSet<String>,
+    /// How often each service was started, stopped and so on, and each node was fenced.
+    actions: BTreeMap<String, usize>,
+}
+
+impl Outcome {
+    fn of(world: &mut World) -> Self {
+        let mut facts = BTreeSet::new();
+        for node in world.places() {
+            facts.extend(world.machine(node).services.iter().map(|(service, role)| format!("{service} is {role:?} on n{node}")));
+        }
+        let monitors = world.all_calls.iter().filter(|call| call.began_ms + QUIET_MS / 2 > world.now && !call.is_of_connection);
+        facts.extend(monitors.map(|call| format!("n{} checks {} every {} ms", call.node, call.resource, call.interval_ms)));
+        if let Some(&asked) = world.online().first() {
+            facts.extend(world.nodes().map(|node| format!("n{node} notes {:?}", world.query(asked, node, NOTE))));
+            facts.extend(world.document(asked).section("status").unwrap().children_named("node_state").flat_map(attributes));
+        }
+        let calls = world.all_calls.iter().filter(|call| call.changes_role() && !call.is_of_device && !call.is_of_connection);
+        let calls = calls.map(|call| format!("{} of {} on n{}", call.action, call.resource, call.node));
+        let mut actions = BTreeMap::new();
+        for action in calls.chain(world.fenced().into_iter().map(|node| format!("fencing of n{node}"))) {
+            *actions.entry(action).or_default() += 1;
+        }
+        Self { facts, actions }
+    }
+
+    fn differences_from(&self, twin: &Self) -> Vec<String> {
+        let further = self.actions.iter().filter(|&(action, count)| twin.actions.get(action) < Some(count));
+        (further.map(|(action, _)| format!("a further {action}")))
+            .chain(self.facts.difference(&twin.facts).map(|fact| format!("only with the crash, {fact}")))
+            .chain(twin.facts.difference(&self.facts).map(|fact| format!("only without it, {fact}")))
+            .collect()
+    }
+}
+
+fn attributes(state: ElementRef<'_>) -> impl Iterator<Item = String> {
+    state.descendants().filter(|element| element.name() == "nvpair").map(move |pair| {
+        let name = pair.attr("name").unwrap();
+        let is_time = name.starts_with("last-failure-") || name == "#node-unfenced";
+        format!("{} has {name}={}", state.attr("uname").unwrap(), if is_time { "a time" } else { pair.attr("value").unwrap() })
+    })
+}
+
+/// What happens to the daemons for a while.
+#[derive(Debug, Clone, Copy)]
+enum Pause {
+    None,
+    /// They drop their transition, and decide nothing.
+    Wait,
+    Crash,
+}
+
+struct Twins {
+    world: World,
+    victims: Vec<u32>,
+    /// What another node is asked for in the middle of the pause.
+    wish: Option<(u32, Wish)>,
+}
+
+impl Twins {
+    /// Lives on. The outcome is missing if the cluster doesn't come to rest.
+    fn live(&self, pause: Pause) -> (Option<Outcome>, World) {
+        let mut world = self.world.clone();
+        world.title += &format!("\nwith the pause {pause:?}");
+        match pause {
+            Pause::None => {}
+            Pause::Wait => world.interrupt_cluster(PAUSE_MS),
+            Pause::Crash => {
+                world.compares_documents = true;
+                self.victims.iter().for_each(|&node| world.crash_daemon(node));
+            }
+        }
+        world.run_for(PAUSE_MS / 2);
+        if let Some((node, wish)) = self.wish.clone() {
+            world.send_wish(node, wish);
+        }
+        (world.come_to_rest().then(|| Outcome::of(&mut world)), world)
+    }
+}
+
+/// The numbers of the steps before which a crash may come, each with whether the cluster is only waiting then. They end where the cluster
+/// sets out to fence, because it waits for no daemon then (NODE-52).
+fn moments(mut world: World) -> Vec<(usize, bool)> {
+    let (end_ms, first_entry, mut moments) = (world.now + WINDOW_MS, world.trace.len(), Vec::new());
+    let mut has_news = true;
+    for number in 0.. {
+        let is_fencing = |node| world.daemon(node).unwrap().node.coordinating_core().unwrap().shared().fencing.is_active();
+        if world.coordinators().into_iter().any(is_fencing) || world.is_whole().is_err() {
+            break;
+        }
+        let Some(step) = world.next_step(end_ms) else { break };
+        if matches!(step, Step::Wait(until_ms) if until_ms > world.now + 100) {
+            moments.extend(std::mem::take(&mut has_news).then_some((number, true)));
+        } else if !faults::before(&world, step).is_empty() {
+            moments.push((number, false));
+            has_news = true;
+        }
+        world.take(step);
+    }
+    assert!(!world.trace[first_entry..].iter().any(|entry| matches!(entry.event, Event::Fenced(..))));
+    moments
+}
+
+fn live(seed: u64) {
+    let mut life = Life::new(seed);
+    let (waits, others): (Vec<_>, Vec<_>) = moments(life.world.clone()).into_iter().partition(|&(_, is_wait)| is_wait);
+    let moments = if others.is_empty() || (!waits.is_empty() && life.chance.bool()) { waits } else { others };
+    let Some((steps, is_wait)) = life.chance.choice(moments) else { return count(&EXCUSED) };
+    let end_ms = life.world.now + WINDOW_MS;
+    (0..steps).for_each(|_| life.world.take(life.world.next_step(end_ms).unwrap()));
+    let victim = life.chance.u32(life.world.nodes());
+    let victims = if life.chance.u8(..5) == 0 { life.world.nodes().collect() } else { vec![victim] };
+    // At other moments a wish would race with messages that the crash loses.
+    let wish = (is_wait && victims.len() == 1).then(|| (victim % life.world.site.nodes + 1, life.wish_about(victim)));
+    let twins = Twins { world: life.world, victims, wish };
+
+    // A test that fails prints the traces of the worlds that still exist.
+    let (Some(undisturbed), _world) = twins.live(Pause::None) else { return count(&EXCUSED) };
+    let (crashed, _world) = twins.live(Pause::Crash);
+    if crashed.as_ref().is_some_and(|crashed| crashed.differences_from(&undisturbed).is_empty()) {
+        return;
+    }
+    let (Some(delayed), _world) = twins.live(Pause::Wait) else { return count(&EXCUSED) };
+    let differences = crashed.map(|crashed| crashed.differences_from(&delayed));
+    assert!(differences == Some(Vec::new()), "NODE-51: in life {seed}, a crash on {:?} leads to {differences:?}", twins.victims);
+    count(&DELAYED);
+}
+
+fn count(lives: &AtomicU64) {
+    lives.fetch_add(1, Relaxed);
+}
+
+#[test]
+fn a_life_ends_the_same_with_and_without_a_crash() {
+    pengine_testing::lives::all_end_well(LIVES, live);
+    let (all, excused) = (pengine_testing::sample::count("PENGINE_LIVES", LIVES), EXCUSED.load(Relaxed));
+    println!(
+        "of {all} lives, {DELAYED:?} equal only a twin that waits, and {excused} are fencing or restless even without a crash"
+    );
+    assert!(excused <= 2 + all / 20, "too many lives are not compared");
+}
