@@ -15,7 +15,7 @@ use crate::core::{
     metric,
 };
 use crate::inbox::{InboxReceiver, Input};
-use crate::node::{Glance, Memo, Node, NodeEffect, NodeEvent, Reliability};
+use crate::node::{Glance, MemoEntry, Node, NodeEffect, NodeEvent, Reliability};
 use crate::observability::{Durations, Notifier, Reloader, Signal, Signals, Watchdog, event_log};
 use crate::term::LastTerm;
 use crate::worker::InstanceChange;
@@ -59,9 +59,14 @@ pub trait EffectHandler {
     fn keep_tickets(&mut self, tickets: &Tickets);
     /// Keeps the attributes of this node for the next run of the daemon.
     fn keep_attributes(&mut self, attributes: &Attributes);
-    /// Keeps the memo for the next run of the daemon, before it returns.
+    /// Adds to the memo for the next run of the daemon, before it returns.
     #[doc(hidden)]
-    fn keep_memo(&mut self, _memo: &Memo) {}
+    fn keep_memo(&mut self, _entry: &MemoEntry) {}
+    /// Whether the memo has grown so long, or has missed so much, that it should be written anew.
+    #[doc(hidden)]
+    fn wants_snapshot(&self) -> bool {
+        false
+    }
     /// Adds entries to the action log.
     #[doc(hidden)]
     fn log_actions(&mut self, _entries: Vec<LogEntry>) {}
@@ -319,7 +324,7 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
     }
 
     fn handle_effects(&mut self, effects: Vec<NodeEffect>) {
-        if let Some(memo) = self.parts.node.take_memo() {
+        if let Some(memo) = self.parts.node.take_memo(self.parts.effect_handler.wants_snapshot()) {
             self.parts.effect_handler.keep_memo(&memo);
         }
         if let Some(entries) = self.parts.node.action_logger().map(ActionLogger::take).filter(|entries| !entries.is_empty()) {

@@ -31,6 +31,7 @@ pub mod event_loop;
 #[doc(hidden)]
 pub mod executor;
 mod former_paths;
+mod helpers;
 #[doc(hidden)]
 pub mod inbox;
 #[doc(hidden)]

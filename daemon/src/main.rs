@@ -5,5 +5,5 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let words: Vec<OsString> = std::env::args_os().collect();
-    pengined::tools::run(&words).unwrap_or_else(|| pengined::startup::main(&words))
+    pengined::startup::main(&words)
 }

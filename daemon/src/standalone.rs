@@ -9,11 +9,11 @@ use pengine_controller::{Controller, Input, Output};
 
 use crate::alerts::{self, Alerts};
 use crate::core::{
-    ActionLogger, Answer, Attributes, Banishment, ChannelEvent, Core, CoreInput, CoreOutput, Document, NodeDetails, NodeMemo,
+    ActionLogger, Answer, Attributes, Banishment, ChannelEvent, Continuation, Core, CoreInput, CoreOutput, Document, NodeDetails,
     Now, ProcessExit, RequestId, RequestSource, ResumeState, SaveDemand, Settings, StateChange, Step, Takeover, Tickets, metric,
 };
 use crate::disk_watch::{CHANGE_MAY_RETURN, DISK_HANGS, DiskDelay, DiskWatch, save_patience_ms};
-use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
+use crate::node::{Memo, MemoEntry, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
 
 /// A node without a cluster.
@@ -47,7 +47,7 @@ impl StandaloneNode {
     /// The configuration can't be parsed again. This doesn't happen with one that was parsed before.
     pub fn new(settings: Settings, cib: &Cib, now: Now) -> Result<Self, CibError> {
         let name = settings.node.clone();
-        let memo = MemoWriter::new(&settings, None);
+        let memo = MemoWriter::new(&settings);
         let core = Core::take_over(settings.clone(), Document::new(cib)?, ResumeState::default(), takeover(&settings), now);
         Ok(Self {
             controller: Controller::around(core, [name.clone()]),
@@ -66,18 +66,27 @@ impl StandaloneNode {
         })
     }
 
-    /// A core that continues the work in a memo. None if the histories in it can't be read.
-    fn core_after_crash(&self, memo: &NodeMemo) -> Option<Core> {
-        let state = memo.state_at_start(&self.name, &self.settings.node_id, self.document());
-        let mut document = Document::assemble(&self.document().configuration(), state.as_slice()).ok()?;
-        document.set_tickets(&ticket_states(self.document().cib()));
+    /// A core that continues the work in a memo.
+    fn core_after_crash(&self, memo: &Memo) -> Result<Core, CibError> {
         let mut takeover = takeover(&self.settings);
-        memo.complete(takeover.nodes.entry(self.name.clone()).or_default());
-        memo.restore_shared(&mut takeover.shared);
+        let (states, open_commands): (Vec<String>, _) = if let Some(older) = &memo.older {
+            let older = older.with_work_of(&memo.state);
+            older.complete(takeover.nodes.entry(self.name.clone()).or_default());
+            older.restore_shared(&mut takeover.shared);
+            let state = older.state_at_start(&self.name, &self.settings.node_id, self.document());
+            (state.into_iter().collect(), older.commands().cloned().collect())
+        } else {
+            let continuation = Continuation::with_memo(&self.name, &memo.series, &memo.state, &takeover.shared);
+            continuation.end_pause(&memo.series, &mut takeover.shared);
+            let states = continuation.states(&Document::new(self.document().cib())?)?;
+            (states.into_iter().map(|(_, state)| state).collect(), continuation.commands().cloned().collect())
+        };
+        let mut document = Document::assemble(&self.document().configuration(), &states)?;
+        document.set_tickets(&ticket_states(self.document().cib()));
         // New commands must not get the numbers of these.
-        let term = memo.operations.commands().map(|command| command.id.term() + 1).max().unwrap_or(0);
-        let resume_state = ResumeState { term, open_commands: memo.commands().cloned().collect(), ..ResumeState::default() };
-        Some(Core::take_over(self.settings.clone(), document, resume_state, takeover, self.started))
+        let term = memo.state.work.open_commands(0).map(|command| command.id.term() + 1).max().unwrap_or(0);
+        let resume_state = ResumeState { term, open_commands, ..ResumeState::default() };
+        Ok(Core::take_over(self.settings.clone(), document, resume_state, takeover, self.started))
     }
 
     fn document(&self) -> &Document {
@@ -141,7 +150,7 @@ impl StandaloneNode {
                 effects.extend([NodeEffect::KeepAttributes(Attributes::default()), NodeEffect::Exit])
             }
             CoreOutput::Share(change) => {
-                self.memo.note_shared_change(&change);
+                self.memo.note_shared_change(&change, self.controller.core().document());
                 self.logger.iter_mut().for_each(|logger| logger.note_shared_change(now.epoch_s, &change));
             }
             CoreOutput::Command(_) | CoreOutput::ReportHandled { .. } | CoreOutput::Adopted(_) | CoreOutput::Abandoned(_) => {}
@@ -149,7 +158,7 @@ impl StandaloneNode {
     }
 
     fn handle_state_change(&mut self, now: Now, change: &StateChange, effects: &mut Vec<NodeEffect>) {
-        self.memo.note_state_change(change);
+        self.memo.note_state_change(change, self.controller.core().document());
         self.logger.iter_mut().for_each(|logger| logger.note_state_change(now.epoch_s, change));
         let document = self.controller.core().document();
         let alerts = self.alerts.of_state_change(&self.name, document.cib(), now, change);
@@ -257,10 +266,13 @@ impl Node for StandaloneNode {
         if !memo.is_for(&settings) {
             return;
         }
-        let Some(core) = self.core_after_crash(&memo.node) else { return };
+        let core = self.core_after_crash(&memo);
+        debug_assert!(core.is_ok(), "the memo was parsed when it was read");
+        let (Ok(core), Some(worker)) = (core, self.controller.hosts_mut().next().map(Host::own_mut)) else { return };
+        self.resumed = self.memo.inherit(memo, now, worker);
+        worker.catch_up(now, &self.memo.memo().state.work, 0, core.document());
+        self.resumed.extend(worker.unconfirmed_reports().cloned().map(Box::new).map(WorkerEffect::Report));
         *self.controller.core_mut() = core;
-        self.resumed = self.controller.hosts_mut().flat_map(|host| host.resume(now, memo.node.operations.clone())).collect();
-        self.memo = MemoWriter::new(&settings, Some(memo));
     }
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {
@@ -271,9 +283,9 @@ impl Node for StandaloneNode {
         Some(self.controller.core())
     }
 
-    fn take_memo(&mut self) -> Option<Memo> {
-        let (core, host) = (self.controller.core(), self.controller.hosts().next()?);
-        self.memo.take(core.document(), core.shared(), host.own(), true)
+    fn take_memo(&mut self, wants_snapshot: bool) -> Option<MemoEntry> {
+        let (core, host) = self.controller.core_and_host(&self.name)?;
+        self.memo.take(wants_snapshot, core.document(), core.shared(), host.own_mut())
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {
@@ -310,6 +322,8 @@ impl Node for StandaloneNode {
                 effects.extend([NodeEffect::Publish(ClusterEvent { at: now.epoch_s, what }), NodeEffect::Abort]);
                 return Step { effects, inputs: Vec::new() };
             }
+            // The monitors of a crashed daemon are due at once, but their results need a member.
+            NodeEvent::Tick if self.memo.inherited().is_some() => None,
             NodeEvent::Tick => {
                 self.watch_disk(now, &mut effects);
                 Some(Input::Tick)
@@ -335,6 +349,7 @@ impl Node for StandaloneNode {
 
     fn deadline(&self) -> Option<u64> {
         let of_save = self.open_save().map(|(_, until_ms)| until_ms);
-        [self.controller.deadline(), self.shutdown_timeout.deadline(), self.disk.deadline(), of_save].into_iter().flatten().min()
+        let of_controller = self.controller.deadline().filter(|_| self.memo.inherited().is_none());
+        [of_controller, self.shutdown_timeout.deadline(), self.disk.deadline(), of_save].into_iter().flatten().min()
     }
 }

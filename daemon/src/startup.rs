@@ -30,22 +30,20 @@ use crate::disk::{
     RuntimeWriter, Store,
 };
 use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
-use crate::executor::{
-    AlertRunner, Executor, ExecutorSettings, KEEPER_ARGUMENT, READER_ARGUMENT, Sharing, keep_agent, read_service_files,
-    running_program,
-};
+use crate::executor::{AlertRunner, Executor, ExecutorSettings, Sharing, forget_memo, running_program};
+use crate::helpers;
 use crate::inbox::Inbox;
 use crate::membership::{self, InputSource, Standalone};
 #[cfg(feature = "corosync")]
 use crate::membership::{Corosync, CorosyncError};
 use crate::memory;
 use crate::mode::{COROSYNC, Mode, ModeError};
-use crate::node::{Glance, Glances, Memo, Node, Reliability};
+use crate::node::{Glance, Glances, MemoEntry, Node, Reliability};
 use crate::observability::{IncidentReporter, Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
 use crate::other_manager;
 use crate::preflight;
 use crate::sbd::Sbd;
-use crate::server::{Ending, FAREWELL_ARGUMENT, PacemakerSockets, SbdLink, Server};
+use crate::server::{Ending, PacemakerSockets, SbdLink, Server};
 use crate::standalone::StandaloneNode;
 use crate::term::LastTerm;
 use crate::usage;
@@ -116,31 +114,22 @@ impl StartError {
 /// Runs the daemon with a command line.
 #[must_use]
 pub fn run(words: &[OsString]) -> ExitCode {
-    run_with_keeper(words, None)
+    run_with_helpers(words, None)
 }
 
-/// Like [`run`], for the program `pengined`, which also starts itself as the keeper of agents and the reader of services' files.
+/// Like [`run`], for the program `pengined`, which also starts itself as its helpers.
 #[doc(hidden)]
 #[must_use]
 pub fn main(words: &[OsString]) -> ExitCode {
-    if matches!(words, [_, word] if word == KEEPER_ARGUMENT) {
-        return if keep_agent().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
-    }
-    if matches!(words, [_, word] if word == READER_ARGUMENT) {
-        return if read_service_files().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
-    }
-    if matches!(words, [_, word] if word == FAREWELL_ARGUMENT) {
-        return if pengine_host::ipc::say_farewell().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
-    }
-    run_with_keeper(words, running_program())
+    helpers::run(words).unwrap_or_else(|| run_with_helpers(words, running_program()))
 }
 
-fn run_with_keeper(words: &[OsString], keeper: Option<PathBuf>) -> ExitCode {
+fn run_with_helpers(words: &[OsString], program: Option<PathBuf>) -> ExitCode {
     let cli = match Cli::try_parse_from(words) {
         Ok(cli) => cli,
         Err(error) => return usage::report(&error),
     };
-    match run_daemon(cli, keeper) {
+    match run_daemon(cli, program) {
         Ok(status) => status,
         Err(error) => {
             // The log may go elsewhere, or may not be open yet.
@@ -150,7 +139,7 @@ fn run_with_keeper(words: &[OsString], keeper: Option<PathBuf>) -> ExitCode {
     }
 }
 
-fn run_daemon(cli: Cli, keeper: Option<PathBuf>) -> Result<ExitCode, StartError> {
+fn run_daemon(cli: Cli, program: Option<PathBuf>) -> Result<ExitCode, StartError> {
     if cli.manual {
         clap_mangen::Man::new(Cli::command()).section("8").render(&mut io::stdout()).map_err(StartError::io("can't write"))?;
         return Ok(ExitCode::SUCCESS);
@@ -166,12 +155,14 @@ fn run_daemon(cli: Cli, keeper: Option<PathBuf>) -> Result<ExitCode, StartError>
         let (mut store, _) = Store::open(&options.state, options.generations)?;
         let text = CibFile::new(file, &store).read()?;
         disk::first_configuration(&mut store, None, None, &text)?;
+        let agents = std::path::absolute(&options.state).map(|state| ExecutorSettings::of_daemon(&state, PathBuf::new()));
+        agents.and_then(|agents| forget_memo(&agents)).map_err(StartError::io("can't remove the memo of the last daemon"))?;
         PacemakerFile::forget(&store).map_err(StartError::io("can't keep Pacemaker's file from replacing the configuration"))?;
         return Ok(ExitCode::SUCCESS);
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(StartError::io("can't begin"))?;
-    let ended = runtime.block_on(async { start(&options, metrics, keeper).await?.run().await });
+    let ended = runtime.block_on(async { start(&options, metrics, program).await?.run().await });
     // After a normal end everything is closed. Otherwise nothing is waited for.
     runtime.shutdown_background();
     ended
@@ -243,8 +234,12 @@ impl EffectHandler for Machine {
         self.runtime.keep(RuntimeChange::Instance(change.clone()));
     }
 
-    fn keep_memo(&mut self, memo: &Memo) {
-        self.executor.keep_memo(memo);
+    fn keep_memo(&mut self, entry: &MemoEntry) {
+        self.executor.keep_memo(entry);
+    }
+
+    fn wants_snapshot(&self) -> bool {
+        self.executor.wants_snapshot()
     }
 
     fn log_actions(&mut self, entries: Vec<LogEntry>) {
@@ -553,7 +548,7 @@ async fn rely_on_sbd(node: &mut impl Node, link: &SbdLink, has_own_watchdog: boo
 }
 
 /// Creates all parts, and starts those that send events.
-async fn start(options: &Options, metrics: Option<SocketAddr>, keeper: Option<PathBuf>) -> Result<Daemon, StartError> {
+async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<PathBuf>) -> Result<Daemon, StartError> {
     let signals = Signals::listen().map_err(StartError::io("can't listen to signals"))?;
     let logging = Logging::start(&options.log).map_err(StartError::io("can't log"))?;
     let clock = Clock::start();
@@ -566,13 +561,13 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, keeper: Option<Pa
         Server::bind(&options.server)?.with_store(store.folder().to_owned()).with_inputs(own_node.exchange_inputs(&archive));
     let evidence = Arc::new(EvidenceStore::in_state(&options.state));
     let server = server.with_evidence(Arc::clone(&evidence));
-    let pacemaker_sockets = pacemaker_sockets(options, &server, &inbox, own_node.name(), keeper.clone())?;
+    let pacemaker_sockets = pacemaker_sockets(options, &server, &inbox, own_node.name(), program.clone())?;
     let settings = executor_settings(options)?;
     let (name, mut node) = (own_node.name().to_owned(), own_node.node(settings.most_at_once, &cib, &clock)?);
     let agents = settings.state.clone();
     let [alerts, incident_alerts] = [(); 2].map(|()| AlertRunner::new(&settings).reporting_to(inbox.clone()));
     let (executor, memo) =
-        Executor::resume(settings, inbox.clone(), keeper).map_err(StartError::io("can't make agents' folders"))?;
+        Executor::resume(settings, inbox.clone(), program).map_err(StartError::io("can't make agents' folders"))?;
     executor.note_configuration(cib.to_xml());
     executor.collect_evidence(name.clone(), own_node.exchange_evidence(&evidence), evidence);
     let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;

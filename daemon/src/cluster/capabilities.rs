@@ -72,6 +72,11 @@ impl Capabilities {
         self.protocol >= 6
     }
 
+    /// Whether the cluster keeps the state of a node whose daemon has crashed, so that the next daemon continues with it (NODE-53).
+    pub(super) fn keeps_states(self) -> bool {
+        self.awaits_daemons() && self.release >= Release::V0_1_3
+    }
+
     /// Whether each node sends a message as soon as it has begun a term.
     pub(super) fn announces_terms(self) -> bool {
         self.release >= Release::V0_1_2

@@ -73,7 +73,7 @@ impl ClusterNode {
         match supplement {
             Supplement::Shared(change) if from == term.coordinator => {
                 self.replica.apply_shared(&change);
-                self.memo.note_shared_change(&change);
+                self.memo.note_shared_change(&change, self.replica.document());
                 self.logger.iter_mut().for_each(|logger| logger.note_shared_change(self.now.epoch_s, &change));
             }
             Supplement::Withdrawn(version) => self.with_coordinator(|coordinator, _| coordinator.note_withdrawal(from, version)),
@@ -119,7 +119,7 @@ impl ClusterNode {
             }
             Message::StateChanged(change) => {
                 let last_term = self.replica.apply(&change);
-                self.memo.note_state_change(&change);
+                self.memo.note_state_change(&change, self.replica.document());
                 self.logger.iter_mut().for_each(|logger| logger.note_state_change(self.now.epoch_s, &change));
                 self.effects.extend(last_term.map(NodeEffect::KeepTerm));
                 if let core::StateChange::Ticket { .. } = *change {
@@ -137,13 +137,19 @@ impl ClusterNode {
                     self.look_for_unconfigured();
                 }
             }
-            Message::ReportHandled { node, number } if node == self.settings.node => self.worker.confirm_report(number),
+            Message::ReportHandled { node, number } => {
+                self.replica.count_report(&node, number);
+                if node == self.settings.node {
+                    self.worker.confirm_report(number);
+                }
+            }
             Message::Save { version, xml } => {
                 debug_assert_eq!(self.replica.pending_version(), None, "changes are saved one after the other");
                 debug_assert!(version > self.replica.version(), "each change has a higher version");
                 let lineage = self.replica.next_lineage(version, &xml, &self.node_list);
                 let text = lineage.attach_to(&xml);
                 self.replica.prepare_with(version, xml, lineage);
+                self.requests.note_save();
                 self.save(version, text);
                 self.with_coordinator(|coordinator, now| coordinator.note_save_delivered(now));
             }

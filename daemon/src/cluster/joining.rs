@@ -11,9 +11,10 @@ use super::lineage::{self, Claim};
 use super::resumption::{Inheritance, tickets_after_crash};
 use super::supplement::{Envelope, JoinDetails, Supplement};
 use super::wire::NEWEST_PROTOCOL;
-use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Stage, TermStart, View};
+use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Replica, Stage, TermStart, View};
 use crate::core::{
-    Core, HEARTBEAT_MS, JoinedDaemon, NodeDetails, NodeMemo, ResumeState, SharedState, Takeover, Tickets, name_in_state,
+    Continuation, Core, HEARTBEAT_MS, JoinedDaemon, NodeDetails, OlderMemo, ReportCount, ResumeState, SharedState, Takeover,
+    Tickets, name_in_state,
 };
 use crate::node::NodeEffect;
 use crate::worker::Worker;
@@ -103,20 +104,60 @@ impl Joining {
         self.details.keys().any(|&other| self.has_fenced(other, id))
     }
 
-    /// The memos of crashed daemons that the new term continues with. It takes a coordinator and a source of the state that know memos.
-    /// Fencing has ended whatever a node was doing.
-    fn memos(&self, agreement: &Agreement) -> BTreeMap<NodeId, &NodeMemo> {
+    /// The shared state of the nodes that know the state best.
+    fn informed_state(&self, agreement: &Agreement) -> Option<&SharedState> {
+        self.details.iter().find(|&(&id, _)| self.is_informed(id, agreement)).map(|(_, details)| &details.shared)
+    }
+
+    /// How a new daemon continues the work of a crashed one, if it does (NODE-51). Fencing has ended whatever a node was doing.
+    fn continuation(&self, id: NodeId, agreement: &Agreement) -> Option<Continuation<'_>> {
+        let (join, details, nothing) = (self.joins.get(&id)?, self.details.get(&id)?, SharedState::default());
+        if join.position.is_some() || self.was_fenced(id) || !self.capabilities(agreement).keeps_states() {
+            return None;
+        }
+        let shared = self.informed_state(agreement).unwrap_or(&nothing);
+        match details.inheritance.as_ref()? {
+            Inheritance { state: Some(memo), .. } => {
+                Some(Continuation::with_memo(&join.name, &details.reports.series, memo, shared))
+            }
+            Inheritance { older: None, .. } => Continuation::without_memo(&join.name, details.boot.as_ref()?, shared),
+            Inheritance { older: Some(_), .. } => None,
+        }
+    }
+
+    /// The states that the new term begins with, apart from those that running daemons bring along.
+    fn further_states(&self, agreement: &Agreement, replica: &Replica) -> Result<Vec<String>, CibError> {
+        let (document, memos) = (replica.document(), self.older_memos(agreement));
+        let mut states = BTreeMap::new();
+        for (&id, join) in self.joins.iter().filter(|(_, join)| join.state.is_none()) {
+            let named = |state| (join.name.clone(), state);
+            match (self.continuation(id, agreement), memos.get(&id)) {
+                (Some(continuation), _) => states.extend(continuation.states(document)?),
+                (None, Some(memo)) => states.extend(memo.state_at_start(&join.name, &id.to_string(), document).map(named)),
+                // A daemon that starts has no history, except its locks (NODE-37).
+                (None, None) => states.extend(document.locks_of(&join.name).map(named)),
+            }
+        }
+        // A node may come back under a new name. The state under its old name is then outdated, too.
+        let former_names = self.joins.keys().filter_map(|id| name_in_state(document.cib(), &id.to_string()));
+        let names = self.joins.values().map(|join| &join.name).chain(states.keys()).map(String::as_str);
+        let absent = replica.states_without(&names.chain(former_names).collect::<Vec<_>>());
+        Ok(absent.into_iter().chain(states.into_values()).collect())
+    }
+
+    /// The memos of the crashed daemons that join as under version 0.1.2. It takes a coordinator and a source of the state that know memos.
+    fn older_memos(&self, agreement: &Agreement) -> BTreeMap<NodeId, &OlderMemo> {
         let readers = [agreement.term.coordinator, agreement.state_source.unwrap_or(agreement.configuration_source)];
         if !self.capabilities(agreement).awaits_daemons() || readers.iter().any(|&id| self.inheritance_of(id).is_none()) {
             return BTreeMap::new();
         }
-        let unfenced = self.joins.keys().filter(|&&id| !self.was_fenced(id));
-        unfenced.filter_map(|&id| Some((id, self.inheritance_of(id)?.node.as_ref()?))).collect()
+        let unfenced = self.joins.keys().filter(|&&id| !self.was_fenced(id) && self.continuation(id, agreement).is_none());
+        unfenced.filter_map(|&id| Some((id, self.inheritance_of(id)?.older.as_ref()?))).collect()
     }
 
     /// What the nodes have said about themselves, by name.
     fn node_details(&self, agreement: &Agreement) -> BTreeMap<String, NodeDetails> {
-        let memos = self.memos(agreement);
+        let memos = self.older_memos(agreement);
         let details = self.joins.iter().filter_map(|(&id, join)| {
             let mut details = self.details.get(&id)?.node.clone();
             memos.get(&id).into_iter().for_each(|memo| memo.complete(&mut details));
@@ -130,13 +171,20 @@ impl Joining {
 
     /// The shared state of the new term.
     fn shared_state(&self, agreement: &Agreement) -> SharedState {
-        let known = self.joins.iter().filter_map(|(id, join)| Some((*id, join, &self.details.get(id)?.shared)));
-        let (informed, others): (Vec<_>, Vec<_>) = known.partition(|&(id, ..)| self.is_informed(id, agreement));
-        let mut shared = informed.first().map(|&(.., shared)| shared.clone()).unwrap_or_default();
-        for (_, join, theirs) in others {
-            shared.merge(&join.name, &join.run.0, theirs);
+        let mut shared = self.informed_state(agreement).cloned().unwrap_or_default();
+        for (id, join, details) in self.joins.iter().filter_map(|(id, join)| Some((*id, join, self.details.get(id)?))) {
+            if let Some(continuation) = self.continuation(id, agreement) {
+                continuation.end_pause(&details.reports.series, &mut shared);
+                continue;
+            }
+            if !self.is_informed(id, agreement) {
+                shared.merge(&join.name, &join.run.0, &details.shared);
+            }
+            if self.capabilities(agreement).keeps_states() {
+                shared.reports.insert(join.name.clone(), details.reports.clone());
+            }
         }
-        for (id, memo) in self.memos(agreement) {
+        for (id, memo) in self.older_memos(agreement) {
             // A cluster that has met an earlier daemon of the node knows better what is still owed.
             if self.joins.get(&id).is_some_and(|join| shared.fencing.daemon(&join.name).is_none()) {
                 memo.restore_shared(&mut shared);
@@ -149,6 +197,9 @@ impl Joining {
             shared.forget_current();
         } else if !self.capabilities(agreement).awaits_daemons() {
             shared.forget_restarts();
+        }
+        if !self.capabilities(agreement).keeps_states() {
+            shared.forget_pauses();
         }
         let daemons = self.joins.iter().map(|(id, join)| {
             let runs_nothing = self.details.get(id).is_some_and(|details| details.runs_nothing);
@@ -239,6 +290,7 @@ impl ClusterNode {
             boot: self.boot.clone(),
             inheritance: Some(self.inheritance()),
             release: Some(Release::OURS),
+            reports: ReportCount { series: self.memo.memo().series.clone(), handled: self.worker.own().confirmed() },
             paused_ms,
         };
         self.outgoing = Envelope::default();
@@ -297,20 +349,12 @@ impl ClusterNode {
         if !agreement.needs_synchronization {
             return self.begin_term(&agreement);
         }
-        // A node may come back under a new name. The state under its old name is then outdated, too.
-        let former_names = joining.joins.keys().filter_map(|id| name_in_state(self.replica.document().cib(), &id.to_string()));
-        let names: Vec<&str> = joining.joins.values().map(|join| join.name.as_str()).chain(former_names).collect();
         let configuration = (agreement.configuration_source == self.id).then(|| self.replica.document().configuration());
-        let absent = (agreement.state_source.unwrap_or(agreement.configuration_source) == self.id).then(|| {
-            // A daemon that starts has no history, except its locks (NODE-37) and that of the work which it continues (NODE-54).
-            let (memos, document) = (joining.memos(&agreement), self.replica.document());
-            let started = joining.joins.iter().filter(|(_, join)| join.state.is_none());
-            let kept = started.filter_map(|(id, join)| match memos.get(id) {
-                Some(memo) => memo.state_at_start(&join.name, &id.to_string(), document),
-                None => document.locks_of(&join.name),
-            });
-            self.replica.states_without(&names).into_iter().chain(kept).collect()
-        });
+        let has_state = agreement.state_source.unwrap_or(agreement.configuration_source) == self.id;
+        let absent = match has_state.then(|| joining.further_states(&agreement, &self.replica)).transpose() {
+            Ok(absent) => absent,
+            Err(error) => return self.give_up_unreadable(&error),
+        };
         if configuration.is_some() || absent.is_some() {
             self.outgoing.push(Message::TermStart(Box::new(TermStart { configuration, absent })));
         }
@@ -427,10 +471,12 @@ impl ClusterNode {
         let coordinator = agreement.term.coordinator;
         self.coordinator_name = names.get(&coordinator).cloned().unwrap_or_default();
         self.publish(Happening::Elected { node: self.coordinator_name.clone() });
-        let memos = joining.memos(agreement);
-        self.note_claimed(&memos.get(&self.id).into_iter().flat_map(|memo| memo.commands()).map(|command| command.id).collect());
+        let memos = joining.older_memos(agreement);
+        self.settle_inheritance(joining.continuation(self.id, agreement), memos.get(&self.id).copied());
         if coordinator == self.id {
+            let continuations = joining.joins.keys().filter_map(|&id| joining.continuation(id, agreement));
             let commands = joining.joins.values().flat_map(|join| &join.open_commands);
+            let commands = commands.chain(continuations.flat_map(Continuation::commands));
             let takeover = Takeover {
                 shared: self.replica.shared().clone(),
                 nodes: joining.node_details(agreement),

@@ -56,7 +56,7 @@ use crate::core::{
     RequestSource, SbdTimes, Settings, Step, Tickets, TransitionInput, metric,
 };
 use crate::disk_watch::DiskWatch;
-use crate::node::{Memo, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
+use crate::node::{Memo, MemoEntry, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
 
 use banishment::WatchdogDuty;
@@ -162,7 +162,7 @@ impl ClusterNode {
             corosync: None,
             boot: None,
             former_tickets: Tickets::default(),
-            memo: MemoWriter::new(&settings, None),
+            memo: MemoWriter::new(&settings),
             inheritance: Inheritance::default(),
             unclaimed: BTreeSet::new(),
             save_again_ms: None,
@@ -432,8 +432,8 @@ impl Node for ClusterNode {
         self.coordinator.as_ref().map(|coordinator| coordinator.core())
     }
 
-    fn take_memo(&mut self) -> Option<Memo> {
-        self.updated_memo()
+    fn take_memo(&mut self, wants_snapshot: bool) -> Option<MemoEntry> {
+        self.updated_memo(wants_snapshot)
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {

@@ -158,6 +158,13 @@ impl Replica {
         self.shared.apply(change, &mut self.document);
     }
 
+    /// The coordinator has handled a report.
+    pub(super) fn count_report(&mut self, node: &str, number: u64) {
+        if let Some(count) = self.shared.reports.get_mut(node) {
+            count.handled = count.handled.max(number);
+        }
+    }
+
     /// Sets the time for the rules of options, in seconds since the epoch.
     pub(super) fn set_time(&mut self, epoch_s: i64) {
         self.document.set_time(epoch_s);
@@ -283,6 +290,9 @@ impl Replica {
         if let StateChange::Ticket { .. } = change {
             let changed = (number.unwrap_or(0), self.position.unwrap_or(0));
             self.tickets = Tickets { changed, states: ticket_states(self.document.cib()) };
+        }
+        if let StateChange::ShutdownAllowed { node } = change {
+            self.shared.reports.remove(node);
         }
         self.knows_members |= matches!(change, StateChange::Members { .. });
         let has_quorum = matches!(change, StateChange::Members { membership, .. } if membership.quorum);

@@ -9,7 +9,7 @@ use pengine_controller::compat::{RequestDetails, call_of, reply_for};
 use super::supplement::Supplement;
 use super::{ClusterNode, Message};
 use crate::core::{Address, Ask, Call, LocalCopy, RequestId, RequestSource, acls_are_enabled, may_follow};
-use crate::node::NodeEffect;
+use crate::node::{AcceptedUpdate, NodeEffect};
 
 /// After this many milliseconds without an answer the node shows the state from its own copy.
 const STATUS_PATIENCE_MS: u64 = 1_500;
@@ -20,6 +20,8 @@ const TOOL_PATIENCE_MS: u64 = 250;
 const DELIVERY_MS: u64 = 200;
 /// The beginning of the names of promotion scores.
 const PROMOTION_SCORE: &str = "master-";
+/// The number of the first request that comes from a crashed daemon. This daemon's own never get that far.
+const FIRST_INHERITED: RequestId = RequestId(1 << 62);
 
 /// Requests that the coordinator has not answered.
 #[derive(Debug, Clone, Default)]
@@ -39,6 +41,8 @@ struct OpenRequest {
     released: (RequestSource, Request),
     /// The coordinator has received it.
     is_delivered: bool,
+    /// The nodes were told to save a configuration since then.
+    has_seen_save: bool,
     /// When this node answers from its own copy, in milliseconds. None if only the coordinator can answer.
     until_ms: Option<u64>,
     /// This node has accepted the update itself. It still has to reach the coordinator.
@@ -46,12 +50,52 @@ struct OpenRequest {
 }
 
 impl Requests {
+    /// The updates that this node has acknowledged, and the coordinator hasn't.
+    pub(super) fn accepted(&self) -> Vec<AcceptedUpdate> {
+        let accepted = self.in_order().filter(|(_, open)| open.is_accepted).filter_map(|(_, open)| match &open.call.what {
+            Ask::Agent(request) => Some(AcceptedUpdate { request: request.clone(), key: open.call.terms.key.clone() }),
+            _ => None,
+        });
+        accepted.collect()
+    }
+
+    /// Takes over those of a crashed daemon, which has checked their senders' rights.
+    pub(super) fn inherit(&mut self, accepted: &[AcceptedUpdate]) {
+        for (request, update) in (FIRST_INHERITED.0..).map(RequestId).zip(accepted) {
+            let details = RequestDetails { key: update.key.clone(), needs_no_quorum: true, ..RequestDetails::default() };
+            let released = (RequestSource::default().with_details(details), Request::Agent(update.request.clone()));
+            let (address, call) = call_of(released.0.clone(), request, released.1.clone());
+            self.open.insert(
+                request,
+                OpenRequest {
+                    address,
+                    call,
+                    released,
+                    is_delivered: false,
+                    has_seen_save: false,
+                    until_ms: None,
+                    is_accepted: true,
+                },
+            );
+        }
+    }
+
+    /// The open requests, the oldest first.
+    fn in_order(&self) -> impl Iterator<Item = (&RequestId, &OpenRequest)> {
+        self.open.range(FIRST_INHERITED..).chain(self.open.range(..FIRST_INHERITED))
+    }
+
     /// A request has arrived in the common order of messages.
     pub fn delivered(&mut self, is_ours: bool, request: RequestId) {
         if let Some(open) = self.open.get_mut(&request).filter(|_| is_ours) {
             open.is_delivered = true;
         }
         self.undelivered_since_ms.take_if(|_| is_ours);
+    }
+
+    /// The nodes are told to save a configuration.
+    pub(super) fn note_save(&mut self) {
+        self.open.values_mut().for_each(|open| open.has_seen_save = open.is_delivered);
     }
 
     /// A message of the coordinator has arrived, so the next request may wait for it again.
@@ -93,7 +137,10 @@ impl ClusterNode {
             }
             // Pacemaker's tools read the whole CIB for each attribute. Through the coordinator it would travel to all nodes.
             Ask::Cib { section: None }
-                if source.details.takes_copy && !is_limited && self.requests.open.values().all(|open| !open.is_accepted) =>
+                if source.details.takes_copy
+                    && !is_limited
+                    && !self.lacks_inherited_state()
+                    && self.requests.open.values().all(|open| !open.is_accepted) =>
             {
                 let document = self.replica.document();
                 let reply = Reply::Cib { xml: write_xml(document.cib().root()), version: document.version() };
@@ -106,7 +153,15 @@ impl ClusterNode {
         let now_ms = self.now.monotonic_ms;
         let since_ms = *self.requests.waiting_since_ms.get_or_insert(now_ms);
         let until_ms = self.patience_ms(&call.what).map(|patience_ms| now_ms.max(since_ms + patience_ms));
-        let open = OpenRequest { address, call, released: (source, what), is_delivered: false, until_ms, is_accepted: false };
+        let open = OpenRequest {
+            address,
+            call,
+            released: (source, what),
+            is_delivered: false,
+            has_seen_save: false,
+            until_ms,
+            is_accepted: false,
+        };
         self.requests.open.insert(request, open);
         if self.term().is_some() {
             self.send_request(request);
@@ -117,6 +172,7 @@ impl ClusterNode {
     fn patience_ms(&self, what: &Ask) -> Option<u64> {
         match what {
             Ask::Status | Ask::Verdict => Some(STATUS_PATIENCE_MS),
+            _ if self.lacks_inherited_state() => None,
             Ask::Cib { .. } | Ask::FencingHistory => Some(TOOL_PATIENCE_MS),
             // An older coordinator keeps private values to itself.
             Ask::Agent(AgentRequest::GetAttribute { .. }) if !self.capabilities.has_shared_state() => None,
@@ -124,6 +180,11 @@ impl ClusterNode {
             Ask::Agent(_) => Some(TOOL_PATIENCE_MS),
             _ => None,
         }
+    }
+
+    /// Whether the copy is still empty after a crash. It would tell running agents that their attributes are gone.
+    fn lacks_inherited_state(&self) -> bool {
+        self.memo.inherited().is_some()
     }
 
     /// Sends an open request to the coordinator, if all nodes of the term support it.
@@ -192,11 +253,13 @@ impl ClusterNode {
     /// other requests are sent again.
     pub(super) fn end_term_of_requests(&mut self) {
         self.requests.undelivered_since_ms = None;
+        // If nodes have only joined, no node has received more than this one. A change may be waiting for just such a return.
+        let has_lost_node = self.term_members.keys().any(|member| !self.view.members.contains(member));
         let mut uncertain = Vec::new();
         for (&request, open) in &mut self.requests.open {
             // Any other change of the state comes in one batch with its answer, so it was not made.
             let is_saved = open.call.needs_write() && open.call.what.command().is_some_and(|change| !change.is_of_state());
-            if open.is_delivered && is_saved {
+            if open.is_delivered && is_saved && (has_lost_node || open.has_seen_save) {
                 uncertain.push(request);
             }
             open.is_delivered = false;
@@ -209,7 +272,7 @@ impl ClusterNode {
 
     /// Sends all open requests in a new term.
     pub(super) fn resend_requests(&mut self) {
-        for request in self.requests.open.keys().copied().collect::<Vec<_>>() {
+        for request in self.requests.in_order().map(|(&request, _)| request).collect::<Vec<_>>() {
             self.send_request(request);
         }
     }

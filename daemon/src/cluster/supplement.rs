@@ -12,7 +12,7 @@ use super::capabilities::Release;
 use super::lineage::Claim;
 use super::resumption::Inheritance;
 use super::{Message, NodeId, Term};
-use crate::core::{CallId, NodeDetails, SharedChange, SharedState, StateChange, Tickets, Work};
+use crate::core::{CallId, NodeDetails, ReportCount, SharedChange, SharedState, StateChange, Tickets, Work};
 
 /// A message that older nodes don't know.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -51,6 +51,8 @@ pub(super) struct JoinDetails {
     pub(super) inheritance: Option<Inheritance>,
     /// Nodes before version 0.1.3 send none.
     pub(super) release: Option<Release>,
+    /// The reports that have gone into its own copy of its state. Nodes before version 0.1.3 send none.
+    pub(super) reports: ReportCount,
     /// For how many milliseconds corosync had paused when this view ended the node's term. 0 if it was in no term.
     pub(super) paused_ms: u64,
 }

@@ -12,9 +12,9 @@ use pengine::agent::SecretValues;
 use tokio::time::timeout;
 use tracing::{debug, error, info, warn};
 
-use super::process::Tail;
 use super::secrets::one_line;
 use super::settings::ExecutorSettings;
+use super::streams::Tail;
 use super::{folders, reason};
 use crate::core::AgentCall;
 
@@ -61,11 +61,13 @@ fn folder(settings: &ExecutorSettings) -> PathBuf {
     folders::of_calls(settings).join("log").join(std::process::id().to_string())
 }
 
-/// Creates the folder, and removes those of earlier daemons.
-pub(super) fn prepare(settings: &ExecutorSettings) -> io::Result<()> {
+/// Creates the folder, and removes those of earlier daemons unless their agents still run.
+pub(super) fn prepare(settings: &ExecutorSettings, has_earlier_agents: bool) -> io::Result<()> {
     let folder = folder(settings);
-    // There is none at the first start.
-    let _ = fs::remove_dir_all(folders::of_calls(settings).join("log"));
+    if !has_earlier_agents {
+        // There is none at the first start.
+        let _ = fs::remove_dir_all(folders::of_calls(settings).join("log"));
+    }
     fs::create_dir_all(folder)
 }
 

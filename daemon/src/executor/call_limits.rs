@@ -30,6 +30,11 @@ impl CallLimits {
         Self::new(time, self.cancelled.clone())
     }
 
+    /// The time that is left.
+    pub(super) fn rest(&self) -> Duration {
+        self.deadline.saturating_duration_since(Instant::now())
+    }
+
     /// Waits until a limit is reached, and returns which one it is.
     pub(super) async fn reached(&self) -> CallEnd {
         tokio::select! {

@@ -1,53 +1,129 @@
-//! Records which process is the agent of a running call, for a daemon that starts after a crash.
+//! The record of an agent's run, from which a daemon learns what has happened without it (NODE-54).
 //!
-//! Services inherit everything else that could tell an agent: its environment, its session and its streams.
+//! It is a file with a line for each step. Services inherit everything else that could tell an agent: its environment, its session and
+//! its streams. A later version must be able to read these lines.
 
 use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
-use super::{ExecutorSettings, folders};
+use serde::{Deserialize, Serialize};
+
+use super::process::ProgramResult;
+use super::process_info::{ProcessInfo, TICK_MS, Variables, ticks_since_boot};
+use super::process_tree::Process;
+use super::{ExecutorSettings, folders, older_daemon};
 
 /// The variable with the path of an agent's record.
 pub(super) const VARIABLE: &str = pengine_tools::CALL_VARIABLE;
 
-/// The folder of records.
+/// The folder of the records that no memo refers to.
 pub(super) fn folder(settings: &ExecutorSettings) -> PathBuf {
     folders::of_calls(settings).join("running")
 }
 
-/// The path for a new record.
+/// The path for a new record there.
 pub(super) fn new_path(settings: &ExecutorSettings) -> PathBuf {
     folder(settings).join(uuid::Uuid::new_v4().to_string())
 }
 
-/// A record. It is empty until the agent has a process, and is removed when it is dropped.
+/// A line of a record. Moments are in clock ticks since the boot.
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) enum Note {
+    /// The agent is about to be started.
+    Begun(Beginning),
+    Agent(Process),
+    Ended(ProgramResult, u64),
+    /// Systemd carries the operation out.
+    InUnit,
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(super) struct Beginning {
+    /// The process that will note the end.
+    pub(super) parent: Process,
+    pub(super) at: u64,
+    pub(super) time: Duration,
+    /// None if it is unknown.
+    pub(super) resource: Option<String>,
+    pub(super) is_check: bool,
+}
+
+/// A record that is being written.
 #[derive(Debug)]
-pub(super) struct CallRecord {
-    path: PathBuf,
-    file: Option<File>,
-}
+pub(super) struct RecordFile(File);
 
-impl CallRecord {
-    pub(super) fn create(path: &Path) -> Self {
-        Self { path: path.to_owned(), file: File::create(path).inspect_err(|error| note_error(path, error)).ok() }
+impl RecordFile {
+    pub(super) fn create(path: &Path, first: &Note) -> io::Result<Self> {
+        let record = Self(File::create(path)?);
+        record.add(first).map(|()| record)
     }
 
-    pub(super) fn set_process(&mut self, process: u32) {
-        if let Some(Err(error)) = self.file.take().map(|mut file| file.write_all(process.to_string().as_bytes())) {
-            note_error(&self.path, &error);
+    pub(super) fn add(&self, note: &Note) -> io::Result<()> {
+        (&self.0).write_all((serde_json::to_string(note)? + "\n").as_bytes())
+    }
+
+    /// Makes it the record of a call that never began.
+    pub(super) fn clear(&self) -> io::Result<()> {
+        self.0.set_len(0)
+    }
+}
+
+/// What a record says so far.
+#[derive(Debug, Default)]
+pub(super) struct Record {
+    pub(super) beginning: Option<Beginning>,
+    agent: Option<Process>,
+    pub(super) end: Option<(ProgramResult, u64)>,
+}
+
+impl Record {
+    /// A record that doesn't exist is empty.
+    pub(super) fn read(path: &Path) -> io::Result<Self> {
+        let mut record = Self::default();
+        let bytes = match fs::read(path) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(record),
+            bytes => bytes?,
+        };
+        // The last line may be incomplete, and is then no note of any version.
+        for line in String::from_utf8_lossy(&bytes).lines() {
+            for note in serde_json::from_str(line).map_or_else(|_| older_daemon::notes(line, path), |note| vec![note]) {
+                match note {
+                    Note::Begun(beginning) => record.beginning = Some(beginning),
+                    Note::Agent(agent) => record.agent = Some(agent),
+                    Note::Ended(result, at) => record.end = Some((result, at)),
+                    Note::InUnit => {}
+                }
+            }
         }
+        Ok(record)
+    }
+
+    /// Whether its end may still be noted.
+    pub(super) fn has_parent(&self) -> bool {
+        self.beginning.as_ref().is_some_and(|beginning| beginning.parent.lives())
+    }
+
+    /// How long the call has run so far, or until its end.
+    pub(super) fn time_spent(&self) -> Duration {
+        let end = self.end.as_ref().map_or_else(ticks_since_boot, |(_, at)| *at);
+        Duration::from_millis(self.beginning.as_ref().map_or(0, |beginning| end.saturating_sub(beginning.at) * TICK_MS))
+    }
+
+    /// The agent, if it still runs.
+    pub(super) fn running_agent(&self, path: &Path) -> Option<Process> {
+        self.agent.or_else(|| unnoted_agent(path, self.beginning.as_ref()?.at)).filter(|agent| agent.lives())
     }
 }
 
-/// A call must not fail for want of a record.
-fn note_error(path: &Path, error: &io::Error) {
-    tracing::debug!("a running agent can't be noted in {}: {error}", path.display());
-}
-
-impl Drop for CallRecord {
-    fn drop(&mut self) {
-        // It may never have been written.
-        let _ = fs::remove_file(&self.path);
-    }
+/// The agent whose parent has died between starting it and noting that. It leads a process group, but no session.
+fn unnoted_agent(record: &Path, since: u64) -> Option<Process> {
+    let processes =
+        fs::read_dir("/proc").into_iter().flatten().filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok());
+    let leaders = processes.filter_map(|id: i32| {
+        let info = ProcessInfo::of(id).filter(|info| info.group == id && info.session != id && info.started >= since)?;
+        (Variables::of(id).get(VARIABLE).map(Path::new) == Some(record)).then_some((info.started, id))
+    });
+    leaders.min().map(|(_, id)| Process::with_id(id.cast_unsigned()))
 }

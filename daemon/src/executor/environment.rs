@@ -7,7 +7,7 @@ use std::path::Path;
 use pengine_host::agents::{Agent, Class, ocf_variables};
 
 use super::agent_log::AgentLog;
-use super::{ExecutorSettings, call_record, folders};
+use super::{ExecutorSettings, folders};
 use crate::core::AgentCall;
 
 /// Variables and their values.
@@ -99,7 +99,6 @@ pub(super) fn basic(settings: &ExecutorSettings) -> Environment {
         ("LC_ALL".to_owned(), "C".into()),
         (pengine_control::SOCKET_VARIABLE.to_owned(), settings.socket.clone().into()),
         (folders::MARKS.to_owned(), folders::marks(settings).into()),
-        (call_record::VARIABLE.to_owned(), call_record::new_path(settings).into()),
         // This must be empty, not missing. Without it some agents use the system's log.
         ("HA_LOGFACILITY".to_owned(), OsString::new()),
     ]);
@@ -153,7 +152,6 @@ mod tests {
             let marks = given.as_deref().unwrap_or(marks);
             let environment = basic(&ExecutorSettings { private, ..ExecutorSettings::new("/state".into(), "/socket".into()) });
             assert_eq!(environment["HA_RSCTMP"], marks);
-            assert!(Path::new(&environment[call_record::VARIABLE]).starts_with(marks));
         }
     }
 

@@ -43,11 +43,17 @@ pub(super) fn of_calls(settings: &ExecutorSettings) -> PathBuf {
     marks(settings).join(format!(".pengined-{owner:.16}"))
 }
 
+/// The folder in which runners mark the pipes of services. In another boot, the same numbers would stand for other pipes.
+pub(super) fn of_pipes(settings: &ExecutorSettings) -> io::Result<PathBuf> {
+    let folder = of_calls(settings).join(format!("pipes-{:.16}", sha256(boot()?.as_bytes())));
+    fs::create_dir_all(&folder).map(|()| folder)
+}
+
 /// Creates all folders.
 pub(super) fn prepare(settings: &ExecutorSettings) -> io::Result<()> {
     prepare_state(&settings.state)?;
     prepare_marks(&settings.state, &marks(settings))?;
-    DirBuilder::new().recursive(true).mode(0o700).create(of_calls(settings))
+    DirBuilder::new().recursive(true).mode(0o700).create(super::call_record::folder(settings))
 }
 
 /// Prepares the agents' state folder. Files from before a reboot are removed, because agents would believe them.
@@ -129,7 +135,7 @@ fn read_if_present(path: &Path) -> io::Result<Option<String>> {
     }
 }
 
-fn unless_missing(done: io::Result<()>) -> io::Result<()> {
+pub(super) fn unless_missing(done: io::Result<()>) -> io::Result<()> {
     done.or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
 }
 

@@ -28,7 +28,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretVal
         input: String::new(),
         grace: settings.grace,
     };
-    CallOutcome::of_program(context.run_program(call, &program, limits).await, secrets, |status, output| match action {
+    CallOutcome::of_program(context.run_program(call, program, limits).await, secrets, |status, output| match action {
         "status" => state(output),
         _ if status == 0 => ocf_status::FINE,
         _ => ocf_status::FAILED,

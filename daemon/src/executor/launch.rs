@@ -28,14 +28,13 @@ pub(super) fn command(program: &Path) -> Command {
     Command::new(program)
 }
 
-/// A command that runs the daemon's own program as a helper, and the socket to its standard input.
-pub(super) fn own_program(program: &Path, argument: &str) -> io::Result<(Command, UnixStream)> {
+/// Makes a command for the daemon's own program run a helper. Returns the socket to its standard input.
+pub(super) fn as_helper(command: &mut Command, argument: &str) -> io::Result<UnixStream> {
     let (ours, theirs) = std::os::unix::net::UnixStream::pair()?;
     ours.set_nonblocking(true)?;
-    let mut command = command(program);
     // The daemon's working directory may be on a service's file system.
     command.arg(argument).current_dir("/").process_group(0).stdin(OwnedFd::from(theirs));
-    Ok((command, UnixStream::from_std(ours)?))
+    UnixStream::from_std(ours)
 }
 
 /// The path of the running program, which stays valid after an upgrade has replaced its file.
@@ -45,8 +44,7 @@ pub(crate) fn running_program() -> Option<PathBuf> {
 
 /// Starts a command with nice value 0, and with no open files but its three streams.
 pub(super) fn spawn(command: &mut Command) -> io::Result<Child> {
-    // The daemon may have inherited files, and C libraries may open some without this flag.
-    close_fds::set_fds_cloexec_threadsafe(3, &[]);
+    withhold_open_files();
     // A child gets the value of the thread that starts it. Only root can change it and change it back.
     let own = getpriority_process(None).ok().filter(|&nice| nice != 0 && geteuid().is_root());
     let own = own.filter(|_| setpriority_process(None, 0).is_ok());
@@ -55,4 +53,9 @@ pub(super) fn spawn(command: &mut Command) -> io::Result<Child> {
         tracing::warn!("the daemon can't get its nice value back: {error}");
     }
     child
+}
+
+/// Keeps children from inheriting files. The daemon may have inherited some, and C libraries may open some without that flag.
+pub(super) fn withhold_open_files() {
+    close_fds::set_fds_cloexec_threadsafe(3, &[]);
 }

@@ -28,7 +28,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits
         grace: settings.grace,
     };
     // An init script gets no parameters.
-    CallOutcome::of_program(context.run_program(call, &program, limits).await, &SecretValues::default(), |status, _| {
+    CallOutcome::of_program(context.run_program(call, program, limits).await, &SecretValues::default(), |status, _| {
         meaning(argument, status)
     })
 }

@@ -1,20 +1,21 @@
 //! Calls agents.
 //!
 //! [`Executor`] limits how many calls run at once, and how long they take. Each class of agents has a file that knows how to
-//! find and call them, and what their exit statuses mean in OCF's terms. `process.rs` runs programs.
+//! find and call them, and what their exit statuses mean in OCF's terms. `process.rs` runs programs, usually in the `runner`.
 
 mod agent_log;
 mod alert;
 mod call_limits;
 mod call_record;
 mod concurrency;
+mod dispatch;
+mod earlier_calls;
 mod environment;
 mod evidence;
 mod exits;
 mod folders;
 mod heartbeat;
-mod keeper;
-mod kept_call;
+mod job;
 mod known_secrets;
 mod launch;
 #[cfg(feature = "remote")]
@@ -23,18 +24,21 @@ mod lsb;
 mod memo_store;
 mod metadata;
 mod ocf;
-mod orphans;
+mod older_daemon;
 mod outcome;
 mod own_agents;
 mod process;
 mod process_info;
 mod process_tree;
 mod reason;
+mod runner;
 mod secrets;
 mod service;
 mod service_files;
+mod service_pipes;
 mod settings;
 mod stonith;
+mod streams;
 mod systemd;
 
 use std::collections::{BTreeSet, HashMap};
@@ -49,28 +53,29 @@ use tokio::time::{sleep, timeout};
 
 use self::call_limits::CallLimits;
 use self::concurrency::{ConcurrencyLimits, PLACE_TIME, Permit};
+use self::earlier_calls::Leftovers;
 use self::evidence::Collector;
 use self::exits::Exits;
 use self::known_secrets::KnownSecrets;
-use self::memo_store::{Caller, MemoStore};
+use self::memo_store::{MemoStore, REFRESH_INTERVAL};
 use self::metadata::MetadataCache;
-use self::orphans::Orphans;
 use self::outcome::{CallOutcome, ocf_status};
-use self::process::{Program, ProgramResult};
+use self::runner::Runner;
 use self::service_files::ServiceFiles;
 use self::systemd::Systemd;
 use crate::core::{AgentCall, AgentClass, CallEnd, CallId, CallResult, ProcessExit};
 use crate::disk::EvidenceStore;
 use crate::inbox::Inbox;
-use crate::node::{Memo, NodeEvent};
+use crate::node::{Memo, MemoEntry, NodeEvent};
 
 pub use self::alert::AlertRunner;
 pub(crate) use self::evidence::Sharing;
-pub(crate) use self::keeper::{ARGUMENT as KEEPER_ARGUMENT, keep_agent};
 pub(crate) use self::launch::running_program;
 #[cfg(feature = "remote")]
 pub(crate) use self::local_agents::{LocalAgents, tidy};
+pub(crate) use self::memo_store::forget_memo;
 pub use self::own_agents::write_own_agents;
+pub(crate) use self::runner::{ARGUMENT as RUNNER_ARGUMENT, serve as run_agents};
 pub(crate) use self::service_files::{ARGUMENT as READER_ARGUMENT, serve as read_service_files};
 pub use self::settings::ExecutorSettings;
 pub(crate) use self::stonith::why_no_fence_agent;
@@ -91,7 +96,9 @@ pub struct Executor {
 #[derive(Debug)]
 struct Context {
     settings: ExecutorSettings,
-    orphans: Orphans,
+    leftovers: Leftovers,
+    /// None if the daemon itself is the parent of the agents.
+    runner: Option<Runner>,
     /// None if no later daemon continues the calls.
     memos: Option<MemoStore>,
     exits: Exits,
@@ -122,31 +129,43 @@ impl Executor {
     #[doc(hidden)]
     pub fn with_reader(settings: ExecutorSettings, inbox: Inbox, reader: Option<PathBuf>) -> io::Result<Self> {
         folders::prepare(&settings)?;
-        Self::with_memos(settings, inbox, None, reader)
+        Self::with_memos(settings, inbox, None, None, reader)
     }
 
-    /// Like [`Self::new`], and returns the memo of a crashed daemon. `keeper` is a program that understands [`KEEPER_ARGUMENT`]
-    /// and [`READER_ARGUMENT`].
-    pub(crate) fn resume(settings: ExecutorSettings, inbox: Inbox, keeper: Option<PathBuf>) -> io::Result<(Self, Option<Memo>)> {
+    /// Like [`Self::new`], and returns the memo of a crashed daemon. `program` understands [`RUNNER_ARGUMENT`] and [`READER_ARGUMENT`].
+    pub(crate) fn resume(settings: ExecutorSettings, inbox: Inbox, program: Option<PathBuf>) -> io::Result<(Self, Option<Memo>)> {
         folders::prepare(&settings)?;
-        let (memos, memo) = MemoStore::open(&settings, keeper.clone())?;
-        Ok((Self::with_memos(settings, inbox, Some(memos), keeper)?, memo))
+        let ((memos, memo), pipes) = (MemoStore::open(&settings)?, folders::of_pipes(&settings)?);
+        let runner = program.clone().map(|program| Runner::start(program, pipes));
+        let executor = Self::with_memos(settings, inbox, Some(memos), runner, program)?;
+        let devices = memo.as_ref().map(Memo::started_devices).transpose().map_err(io::Error::other)?;
+        executor.context.devices.try_lock().map_err(io::Error::other)?.extend(devices.into_iter().flatten());
+        let context = Arc::downgrade(&executor.context);
+        tokio::spawn(async move {
+            while context.upgrade().inspect(|context| context.memos.iter().for_each(MemoStore::refresh)).is_some() {
+                sleep(REFRESH_INTERVAL).await;
+            }
+        });
+        Ok((executor, memo))
     }
 
     fn with_memos(
         settings: ExecutorSettings,
         inbox: Inbox,
         memos: Option<MemoStore>,
+        runner: Option<Runner>,
         reader: Option<PathBuf>,
     ) -> io::Result<Self> {
-        agent_log::prepare(&settings)?;
+        let leftovers = Leftovers::find(&settings)?;
+        agent_log::prepare(&settings, !leftovers.is_empty() || memos.as_ref().is_some_and(MemoStore::has_calls))?;
         let (exits, hints) = Exits::new(&settings);
         let context = Context {
             exits,
             files: Arc::new(ServiceFiles::new(reader)),
             secrets: KnownSecrets::default(),
             evidence: OnceLock::new(),
-            orphans: Orphans::find(&settings)?,
+            leftovers,
+            runner,
             memos,
             limits: ConcurrencyLimits::new(settings.most_at_once),
             metadata: MetadataCache::default(),
@@ -174,9 +193,13 @@ impl Executor {
         self.context.secrets.note_configuration(xml);
     }
 
-    /// Keeps the memo for the next daemon. It must have a call before that call is made.
-    pub(crate) fn keep_memo(&self, memo: &Memo) {
-        self.context.memos.iter().for_each(|memos| memos.keep(memo));
+    /// Adds to the memo for the next daemon. It must have a call before that call is made.
+    pub(crate) fn keep_memo(&self, entry: &MemoEntry) {
+        self.context.memos.iter().for_each(|memos| memos.keep(entry));
+    }
+
+    pub(crate) fn wants_snapshot(&self) -> bool {
+        self.context.memos.as_ref().is_some_and(MemoStore::wants_snapshot)
     }
 
     /// Starts a call as soon as the limits allow it. An event brings its result.
@@ -218,7 +241,7 @@ impl Context {
             () = call_limits::cancellation(cancelled.clone()) => None,
             permit = self.acquire_permit(call, delay) => Some(permit),
         };
-        let (begun, earlier) = (Instant::now(), self.memos.as_ref().map_or(Duration::ZERO, |memos| memos.time_spent(call.id)));
+        let (begun, earlier) = (Instant::now(), self.time_spent(call));
         let outcome = match &mut permit {
             Some(permit) => self.run_with_permit(call, permit, cancelled, inbox).await,
             None => CallOutcome::ended(CallEnd::Cancelled),
@@ -287,14 +310,14 @@ impl Context {
 
     /// Waits until a call may run.
     async fn acquire_permit(&self, call: &AgentCall, delay: Duration) -> Permit {
-        if self.memos.as_ref().and_then(|memos| memos.caller(call.id)) == Some(Caller::Earlier) {
+        if self.is_resumed(call) {
             return Permit::default();
         }
         // Even a timer without a delay would wake the daemon once more.
         if !delay.is_zero() {
             sleep(delay).await;
         }
-        self.orphans.wait_for(&call.resource).await;
+        self.leftovers.wait_for(&call.resource).await;
         self.limits.acquire(call).await
     }
 
@@ -306,40 +329,6 @@ impl Context {
             AgentClass::Service => service::run(self, call, limits).await,
             AgentClass::Heartbeat => heartbeat::run(self, call, secrets, limits).await,
             AgentClass::Stonith => stonith::run(self, call, secrets, limits).await,
-        }
-    }
-
-    /// Runs the agent of a resource, or waits for the one that an earlier daemon has run for this call.
-    async fn run_program(&self, call: &AgentCall, program: &Program, limits: &CallLimits) -> ProgramResult {
-        let Some(memos) = &self.memos else { return program.run(limits).await };
-        match (memos.begin(call.id), &memos.keeper) {
-            (Some((record, Caller::Earlier)), _) => {
-                kept_call::resume(program, &record, Duration::from_millis(call.timeout_ms.into()), limits).await
-            }
-            (Some((record, Caller::This)), Some(keeper)) => kept_call::run(program, keeper, &record, limits).await,
-            (Some((record, Caller::This)), None) => kept_call::run_unkept(program, &record, limits).await,
-            (None, _) => program.run(limits).await,
-        }
-    }
-
-    /// Runs a call for a systemd unit. The job of an earlier daemon goes on in systemd, and the unit's state tells its result.
-    async fn run_unit(&self, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
-        let begun = self.memos.as_ref().and_then(|memos| memos.begin(call.id));
-        if let Some((record, Caller::This)) = &begun {
-            kept_call::note_unkept(record);
-        }
-        let is_resumed = matches!(begun, Some((_, Caller::Earlier)));
-        match call.action.as_str() {
-            // A second start could come after the cluster has started the service elsewhere.
-            "start" if is_resumed => {
-                let found = self.systemd.run(&AgentCall { action: "monitor".to_owned(), ..call.clone() }, limits).await;
-                match found.exit_status {
-                    ocf_status::NOT_RUNNING => CallOutcome { exit_status: ocf_status::FAILED, ..found },
-                    _ => found,
-                }
-            }
-            "reload" if is_resumed => CallOutcome::error(kept_call::LOST_RESULT),
-            _ => self.systemd.run(call, limits).await,
         }
     }
 }

@@ -5,43 +5,40 @@
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
+use std::fmt::Display;
 use std::io;
 use std::os::unix::process::ExitStatusExt as _;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
 use pengine::agent::SecretValues;
 use pengine_host::users::User;
 use rustix::process::Pid;
-use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWriteExt as _};
+use serde::{Deserialize, Serialize};
+use tokio::io::AsyncWriteExt as _;
 use tokio::process::Child;
-use tokio::sync::mpsc;
-use tokio::time::{Instant, timeout, timeout_at};
+use tokio::time::timeout;
 
 use super::call_limits::CallLimits;
-use super::call_record::{self, CallRecord};
 use super::launch;
 use super::process_tree::{ProcessTree, Unfinished};
+use super::service_pipes::Origin;
+use super::streams::{MAX_KEPT, Stream};
 use crate::core::CallEnd;
 
-/// How long to read the streams after the program's end if something keeps them open. Everything that the program itself wrote
-/// has arrived by then.
-pub(super) const DRAIN: Duration = Duration::from_millis(20);
+/// How long to read the streams after the program's end if something keeps them open, such as a `tee` that its output passes.
+const DRAIN: Duration = Duration::from_millis(20);
 /// How long to wait for a killed process. It takes longer only if the kernel holds it.
 pub(super) const LAST_WAIT: Duration = Duration::from_secs(5);
-/// How much of each stream is kept.
-pub(super) const MAX_KEPT: usize = 256 * 1024;
-
-/// How much of the standard output is kept if all of it matters. Only a program that has gone wrong writes more.
-const MAX_LONG_OUTPUT: usize = 64 * 1024 * 1024;
 
 /// A program to be run.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct Program {
     pub(super) path: PathBuf,
     pub(super) arguments: Vec<String>,
     /// All of its environment variables.
+    #[serde(with = "variables")]
     pub(super) environment: BTreeMap<String, OsString>,
     /// The text for its standard input.
     pub(super) input: String,
@@ -50,7 +47,7 @@ pub(super) struct Program {
 }
 
 /// The result of a program.
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) enum ProgramResult {
     /// It ended by itself, with an exit status.
     Exited(i32, Output),
@@ -67,7 +64,7 @@ pub(super) enum ProgramResult {
 }
 
 /// What a program wrote.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct Output {
     pub(super) stdout: String,
     pub(super) stderr: String,
@@ -87,12 +84,13 @@ impl Output {
 }
 
 impl ProgramResult {
-    /// Replaces what the program wrote.
-    pub(super) fn with_output(mut self, written: Output) -> Self {
-        if let Self::Exited(_, output) | Self::Killed(_, output) | Self::Ended(_, output, _) = &mut self {
-            *output = written;
+    pub(super) fn not_started(program: impl Display, error: &io::Error) -> Self {
+        let reason = format!("{program} can't be run: {error}");
+        match error.kind() {
+            io::ErrorKind::NotFound => Self::NotFound(reason),
+            io::ErrorKind::PermissionDenied => Self::Forbidden(reason),
+            _ => Self::Refused(reason),
         }
-        self
     }
 
     /// Adds a log before the standard error.
@@ -110,33 +108,43 @@ impl Program {
         self.run_as(None, limits).await
     }
 
-    /// Like [`Self::run`], but keeps the start of a long standard output, too.
-    pub(super) async fn run_for_long_output(&self, limits: &CallLimits) -> ProgramResult {
-        self.run_keeping(None, MAX_LONG_OUTPUT, limits).await
-    }
-
     /// Runs the program as another user, with only the user's own group.
     pub(super) async fn run_as(&self, user: Option<&User>, limits: &CallLimits) -> ProgramResult {
-        self.run_keeping(user, MAX_KEPT, limits).await
+        let origin = Origin { resource: self.path.display().to_string(), ..Origin::default() };
+        self.run_with(user, &origin, MAX_KEPT, drop, limits).await
     }
 
-    async fn run_keeping(&self, user: Option<&User>, most_output: usize, limits: &CallLimits) -> ProgramResult {
-        let mut record = self.environment.get(call_record::VARIABLE).map(Path::new).map(CallRecord::create);
-        let mut child = match self.start(user) {
-            Ok(child) => child,
-            Err(error) => return self.not_started(&error),
+    /// The same for a call. `started` gets the number of the process.
+    pub(super) async fn run_with(
+        &self,
+        user: Option<&User>,
+        origin: &Origin,
+        most_output: usize,
+        started: impl FnOnce(u32),
+        limits: &CallLimits,
+    ) -> ProgramResult {
+        let (mut child, [mut stdout, mut stderr]) = match self.start(user, origin, most_output) {
+            Ok(running) => running,
+            Err(error) => return ProgramResult::not_started(self.path.display(), &error),
         };
-        if let Some((record, process)) = record.as_mut().zip(child.id()) {
-            record.set_process(process);
+        if let Some(process) = child.id() {
+            started(process);
         }
-        let mut streams = Streams::of(&mut child, most_output);
         if let Some(mut stdin) = child.stdin.take() {
             let input = self.input.clone();
             // The program need not read all of it.
             tokio::spawn(async move { stdin.write_all(input.as_bytes()).await });
         }
-        let ended = streams.keep_until(self.end_of(&mut child, limits)).await;
-        let output = streams.drain().await;
+        let ended = tokio::select! {
+            ended = self.end_of(&mut child, limits) => ended,
+            (.., never) = async { tokio::join!(stdout.read_to_end(), stderr.read_to_end(), std::future::pending()) } => never,
+        };
+        [&mut stdout, &mut stderr].into_iter().for_each(Stream::catch_up);
+        // Nobody needs more from a start that has succeeded, and its service may keep the streams open.
+        if !(origin.is_lasting && matches!(ended, Ok(Ok(status)) if status.success())) {
+            let _ = timeout(DRAIN, async { tokio::join!(stdout.read_to_end(), stderr.read_to_end()) }).await;
+        }
+        let output = Output { stdout: stdout.into_text(origin), stderr: stderr.into_text(origin) };
         match ended {
             Err((end, unfinished)) => ProgramResult::Ended(end, output, unfinished),
             Ok(Err(error)) => ProgramResult::Refused(format!("{} was lost: {error}", self.path.display())),
@@ -147,7 +155,8 @@ impl Program {
         }
     }
 
-    fn start(&self, user: Option<&User>) -> io::Result<Child> {
+    fn start(&self, user: Option<&User>, origin: &Origin, most_output: usize) -> io::Result<(Child, [Stream; 2])> {
+        let ((stdout, to_stdout), (stderr, to_stderr)) = (Stream::new(origin, most_output)?, Stream::new(origin, MAX_KEPT)?);
         let stdin = if self.input.is_empty() { Stdio::null() } else { Stdio::piped() };
         let mut command = launch::command(&self.path);
         if let Some(user) = user {
@@ -159,19 +168,10 @@ impl Program {
             .envs(&self.environment)
             .current_dir("/")
             .stdin(stdin)
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped())
+            .stdout(to_stdout)
+            .stderr(to_stderr)
             .process_group(0);
-        launch::spawn(&mut command)
-    }
-
-    pub(super) fn not_started(&self, error: &io::Error) -> ProgramResult {
-        let reason = format!("{} can't be run: {error}", self.path.display());
-        match error.kind() {
-            io::ErrorKind::NotFound => ProgramResult::NotFound(reason),
-            io::ErrorKind::PermissionDenied => ProgramResult::Forbidden(reason),
-            _ => ProgramResult::Refused(reason),
-        }
+        Ok((launch::spawn(&mut command)?, [stdout, stderr]))
     }
 
     /// Waits for the end of the program, or ends it when a limit is reached.
@@ -193,102 +193,20 @@ impl Program {
     }
 }
 
-/// Which stream something was written to.
-#[derive(Debug, Clone, Copy)]
-enum Stream {
-    Stdout,
-    Stderr,
-}
+/// An environment in JSON. Nearly all values are text, which is much shorter there than their bytes.
+mod variables {
+    use std::collections::BTreeMap;
+    use std::ffi::OsString;
 
-/// Reads the streams of a program, and keeps their ends.
-pub(super) struct Streams {
-    pieces: mpsc::Receiver<(Stream, Vec<u8>)>,
-    stdout: Tail,
-    stderr: Tail,
-}
+    use serde::{Deserialize, Deserializer, Serializer};
 
-impl Streams {
-    pub(super) fn of(child: &mut Child, most_output: usize) -> Self {
-        let (sender, pieces) = mpsc::channel(4);
-        if let Some(stdout) = child.stdout.take() {
-            tokio::spawn(forward(stdout, Stream::Stdout, sender.clone()));
-        }
-        if let Some(stderr) = child.stderr.take() {
-            tokio::spawn(forward(stderr, Stream::Stderr, sender));
-        }
-        Self { pieces, stdout: Tail { bytes: Vec::new(), most: most_output }, stderr: Tail::default() }
+    pub(super) fn serialize<S: Serializer>(all: &BTreeMap<String, OsString>, out: S) -> Result<S::Ok, S::Error> {
+        out.collect_seq(all.iter().map(|(name, value)| (name, value.to_str().ok_or(value))))
     }
 
-    fn keep(&mut self, (stream, piece): (Stream, Vec<u8>)) {
-        match stream {
-            Stream::Stdout => self.stdout.add(&piece),
-            Stream::Stderr => self.stderr.add(&piece),
-        }
-    }
-
-    /// Keeps what the program writes until an event happens.
-    pub(super) async fn keep_until<T>(&mut self, event: impl Future<Output = T>) -> T {
-        let mut event = std::pin::pin!(event);
-        loop {
-            tokio::select! {
-                Some(piece) = self.pieces.recv() => self.keep(piece),
-                happened = &mut event => return happened,
-            }
-        }
-    }
-
-    /// Keeps what is still arriving.
-    pub(super) async fn drain(mut self) -> Output {
-        let over = Instant::now() + DRAIN;
-        while let Ok(Some(piece)) = timeout_at(over, self.pieces.recv()).await {
-            self.keep(piece);
-            // Something that never stops writing must not block this.
-            if Instant::now() >= over {
-                break;
-            }
-        }
-        Output { stdout: self.stdout.text(), stderr: self.stderr.text() }
-    }
-}
-
-/// Sends on what comes from a stream. When nobody needs it any more, it is still read: a service in the background must not die
-/// because it writes to a closed stream.
-async fn forward(mut stream: impl AsyncRead + Unpin, which: Stream, to: mpsc::Sender<(Stream, Vec<u8>)>) {
-    let mut piece = vec![0; 8 * 1024];
-    while let Ok(length @ 1..) = stream.read(&mut piece).await {
-        // This fails when nobody needs it any more.
-        let _ = to.send((which, piece.iter().take(length).copied().collect())).await;
-    }
-}
-
-/// The end of a stream.
-#[derive(Debug)]
-pub(super) struct Tail {
-    bytes: Vec<u8>,
-    most: usize,
-}
-
-impl Default for Tail {
-    fn default() -> Self {
-        Self { bytes: Vec::new(), most: MAX_KEPT }
-    }
-}
-
-impl Tail {
-    pub(super) fn add(&mut self, piece: &[u8]) {
-        self.bytes.extend_from_slice(piece);
-        if self.bytes.len() > 2 * self.most {
-            self.cut();
-        }
-    }
-
-    fn cut(&mut self) {
-        self.bytes.drain(..self.bytes.len().saturating_sub(self.most));
-    }
-
-    pub(super) fn text(mut self) -> String {
-        self.cut();
-        String::from_utf8_lossy(&self.bytes).into_owned()
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<BTreeMap<String, OsString>, D::Error> {
+        let all = Vec::<(String, Result<String, OsString>)>::deserialize(from)?;
+        Ok(all.into_iter().map(|(name, value)| (name, value.map_or_else(|bytes| bytes, OsString::from))).collect())
     }
 }
 
@@ -305,16 +223,5 @@ mod tests {
         assert_eq!(output("out\n", "").end(100, none), "out\n");
         assert_eq!(output("a\u{1b}[1mb\0\tc\r\n", "").end(100, none), "ab\tc\n");
         assert_eq!(output("out\n", "äöü").end(5, none), "öü", "a letter is kept whole or not at all");
-    }
-
-    #[test]
-    fn a_tail_does_not_grow() {
-        let mut tail = Tail::default();
-        for number in 0..100_000 {
-            tail.add(format!("line {number}\n").as_bytes());
-            assert!(tail.bytes.len() <= 2 * MAX_KEPT);
-        }
-        let text = tail.text();
-        assert!(text.len() <= MAX_KEPT && text.ends_with("line 99999\n"));
     }
 }

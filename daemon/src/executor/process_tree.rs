@@ -22,7 +22,7 @@ pub(super) struct ProcessTree {
 }
 
 /// A process that was still running when its call was ended.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Unfinished {
     pub(super) process: i32,
     /// Its command line.
@@ -56,6 +56,10 @@ impl Process {
 
     pub(super) fn id(self) -> i32 {
         self.process
+    }
+
+    pub(super) fn started(self) -> u64 {
+        self.started
     }
 
     /// How long ago it started.

@@ -72,14 +72,19 @@ impl ExecutorSettings {
         }
     }
 
-    /// The settings of a daemon with this state folder. It gets the tools and our own agents. `first_roots` have further agents.
+    /// The usual settings of a daemon with this state folder.
+    pub(crate) fn of_daemon(state: &Path, socket: PathBuf) -> Self {
+        Self::new(state.join("agents"), socket)
+    }
+
+    /// The same for a daemon that starts. It gets the tools and our own agents. `first_roots` have further agents.
     pub(crate) fn prepare(state: &Path, socket: &Path, first_roots: &[PathBuf]) -> io::Result<Self> {
         // Agents run in another folder, so they need absolute paths.
         let state = absolute(state)?;
         let (tools, own_agents) = (state.join("tools"), state.join("ocf"));
         crate::tools::install(&tools)?;
         super::write_own_agents(&own_agents)?;
-        let usual = Self::new(state.join("agents"), absolute(socket)?);
+        let usual = Self::of_daemon(&state, absolute(socket)?);
         let first_roots: Vec<PathBuf> = first_roots.iter().map(absolute).collect::<Result<_, _>>()?;
         Ok(Self { ocf_roots: [first_roots, usual.ocf_roots.clone(), vec![own_agents]].concat(), tools: Some(tools), ..usual })
     }

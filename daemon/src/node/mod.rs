@@ -4,6 +4,7 @@ pub use crate::former_paths::node::*;
 
 mod glance;
 mod memo;
+mod memo_writer;
 mod shutdown_timeout;
 
 use std::time::Duration;
@@ -22,9 +23,10 @@ use crate::worker::{InstanceChange, StartedInstance};
 #[doc(hidden)]
 pub use glance::Glance;
 pub(crate) use glance::Glances;
+pub(crate) use memo::KnownTickets;
 #[doc(hidden)]
-pub use memo::Memo;
-pub(crate) use memo::{KnownTickets, MemoWriter};
+pub use memo::{AcceptedUpdate, Memo, MemoEntry};
+pub(crate) use memo_writer::MemoWriter;
 pub use shutdown_timeout::ShutdownTimeout;
 
 /// An event for a node.
@@ -172,9 +174,9 @@ pub trait Node: Send {
     #[doc(hidden)]
     fn restore_memo(&mut self, _memo: Memo) {}
 
-    /// The memo for the next daemon, if the last event has changed it. It must be kept before the event's effects are carried out.
+    /// What the last event adds to the memo for the next daemon. It must be kept before the event's effects are carried out.
     #[doc(hidden)]
-    fn take_memo(&mut self) -> Option<Memo> {
+    fn take_memo(&mut self, _wants_snapshot: bool) -> Option<MemoEntry> {
         None
     }
 
@@ -251,8 +253,8 @@ impl Node for Box<dyn Node> {
         self.as_mut().restore_memo(memo);
     }
 
-    fn take_memo(&mut self) -> Option<Memo> {
-        self.as_mut().take_memo()
+    fn take_memo(&mut self, wants_snapshot: bool) -> Option<MemoEntry> {
+        self.as_mut().take_memo(wants_snapshot)
     }
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {

@@ -24,7 +24,7 @@ use super::world::{Machine, World};
 use crate::core::{
     AgentAction, AgentCall, AgentMetadata, AgentParameter, CallEnd, CallId, CallResult, ExitKind, ProcessExit, RequestId,
 };
-use crate::node::{Memo, NodeEvent};
+use crate::node::{Memo, MemoEntry, NodeEvent};
 
 /// How long an action usually takes, in milliseconds.
 const USUAL_MS: u64 = 20;
@@ -67,6 +67,8 @@ enum Stage {
     /// It waits for the answer to this request.
     Asking(RequestId, AgentRequest),
     Held,
+    /// Its tool waits for the next daemon.
+    Disconnected,
     /// It ends at this moment.
     Working(u64),
     /// It was cancelled, and is dead at this moment.
@@ -88,7 +90,7 @@ impl Running {
     fn deadline(&self) -> u64 {
         match self.stage {
             Stage::Working(end) | Stage::Dying(end) => end.min(self.times_out_at),
-            Stage::Asking(..) | Stage::Held => self.times_out_at,
+            Stage::Asking(..) | Stage::Held | Stage::Disconnected => self.times_out_at,
         }
     }
 }
@@ -126,10 +128,10 @@ impl Machine {
     }
 
     /// The memo for the next daemon. It lacks the operations whose agents never began.
-    pub(super) fn reviewed_memo(&self) -> Option<Memo> {
-        let mut memo = self.memo.clone()?;
+    pub(super) fn reviewed_memo(&self, now_ms: u64) -> Option<Memo> {
+        let mut memo = self.memo.read(now_ms)?;
         let Executor { running, recorded, .. } = &self.orphans;
-        memo.node.operations.running.retain(|call, _| running.contains_key(call) || recorded.contains_key(call));
+        memo.state.work.running.retain(|call, _| running.contains_key(call) || recorded.contains_key(call));
         Some(memo)
     }
 }
@@ -234,7 +236,12 @@ impl World {
             return self.post(node, NodeEvent::CallEnded(id, result));
         }
         if let Some(running) = self.machine_mut(node).orphans.running.remove(&id) {
-            return drop(self.executor(node).running.insert(id, running));
+            let is_disconnected = matches!(running.stage, Stage::Disconnected);
+            self.executor(node).running.insert(id, running);
+            if is_disconnected {
+                self.continue_call(node, id);
+            }
+            return;
         }
         let (call, place) = (self.new_call(node, node, call), self.all_calls.len());
         let is_in_the_way = |other: &&Call| other.resource == call.resource && !call.is_of_device;
@@ -407,30 +414,31 @@ impl World {
         let reason =
             self.reasons.get(&(resource.clone(), action.clone())).filter(|_| how == CallEnd::Exited).cloned().unwrap_or_default();
         let result = CallResult { end: how, exit_status: status, reason, output, exec_ms, queue_ms: 0 };
-        if self.has_keeper(node, id) {
+        if self.is_lasting(node, id) {
             self.machine_mut(node).orphans.recorded.insert(id, result.clone());
         }
         result
     }
 
-    fn has_keeper(&self, node: u32, call: CallId) -> bool {
-        self.machine(node).memo.as_ref().is_some_and(|memo| memo.node.operations.running.contains_key(&call))
+    fn is_lasting(&self, node: u32, call: CallId) -> bool {
+        self.machine(node).memo.has_call(call)
     }
 
-    pub(super) fn keep_memo(&mut self, node: u32, memo: Memo) {
+    pub(super) fn keep_memo(&mut self, node: u32, entry: MemoEntry) {
         let machine = self.machine_mut(node);
-        machine.orphans.recorded.retain(|call, _| memo.node.operations.running.contains_key(call));
-        machine.memo = Some(memo);
+        machine.memo.add(entry);
+        machine.orphans.recorded.retain(|&call, _| machine.memo.has_call(call));
     }
 
-    /// Agents outlive their daemon, and go on without the answers of their tools. Only keepers record results. Of the other agents,
+    /// Agents outlive their daemon, and their tools ask the next one again. Only lasting operations keep their results. Of the others,
     /// only those matter that fence.
     pub(super) fn abandon_agents(&mut self, node: u32, executor: Executor) {
         for (id, mut running) in executor.running {
-            if matches!(running.stage, Stage::Asking(..)) {
-                running.stage = Stage::Working(self.now + USUAL_MS);
+            if let Stage::Asking(_, tool) = &running.stage {
+                running.tools.push_front(tool.clone());
+                running.stage = Stage::Disconnected;
             }
-            if self.has_keeper(node, id) {
+            if self.is_lasting(node, id) {
                 self.machine_mut(node).orphans.running.insert(id, running);
             } else if self.all_calls[running.call].target().is_some() {
                 self.machine_mut(node).orphans.running.insert(unclaimed(running.call), running);

@@ -157,13 +157,17 @@ impl World {
         state.restore_instances(machine.disk.instances.values().cloned().collect());
         state.restore_tickets(machine.disk.tickets.clone());
         self.site.watchdog_ms.into_iter().for_each(|watchdog_ms| state.set_watchdog_timeout(watchdog_ms));
-        machine.reviewed_memo().into_iter().for_each(|memo| state.restore_memo(memo));
+        let mut executor = Executor::default();
+        if let Some(memo) = machine.reviewed_memo(self.now) {
+            executor.devices.extend(memo.started_devices().unwrap());
+            state.restore_memo(memo);
+        }
         let daemon = Daemon {
             node: state,
             run,
             terms: BTreeSet::new(),
             counted: self.corosync.members(node),
-            executor: Executor::default(),
+            executor,
             replies: BTreeMap::new(),
             links: BTreeMap::new(),
             is_asked_to_leave: false,
@@ -233,6 +237,7 @@ impl World {
         let Some(daemon) = self.machine_mut(node).daemon.take() else { return };
         self.record(node, Event::DaemonEnded { is_in_order });
         self.note_ended_daemon(node);
+        self.machine_mut(node).memo.left_ms = self.now;
         let now = self.now;
         let (disk, chance) = self.disk_and_chance(node);
         if is_in_order {
@@ -362,7 +367,7 @@ impl World {
             daemon.inputs = step.inputs;
         }
         daemon.ticks_at = daemon.node.deadline().map(|due| due.saturating_sub(skew_ms(node)).max(daemon.ticks_from));
-        let memo = daemon.node.take_memo();
+        let memo = daemon.node.take_memo(machine.memo.wants_snapshot());
         if let Some((term, position)) = daemon.node.clustered().and_then(|node| node.term().zip(node.replica().position())) {
             daemon.terms.insert(term);
             machine.terms.insert(term);

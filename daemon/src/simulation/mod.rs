@@ -39,6 +39,7 @@ mod drawn;
 mod forecasts;
 mod judge;
 mod lives;
+mod memo_file;
 mod program;
 mod recovery;
 mod remotes;

@@ -10,11 +10,11 @@ use super::corosync::Corosync;
 use super::daemons::Daemon;
 use super::disk::Disk;
 use super::judge::Judge;
+use super::memo_file::MemoFile;
 use super::remotes::{REMOTE, REMOTES, RemoteDaemon};
 use super::site::Site;
 use super::trace::{Call, Entry, Event};
 use crate::core::{SharedState, StartState};
-use crate::node::Memo;
 use crate::term::Term;
 
 /// A machine.
@@ -35,7 +35,7 @@ pub struct Machine {
     /// The services that really run.
     pub(super) services: BTreeMap<String, Role>,
     /// The memo of its last daemon, until a reboot.
-    pub(super) memo: Option<Memo>,
+    pub(super) memo: MemoFile,
     /// The agents that a crashed daemon has left, and all agents of a remote node.
     pub(super) orphans: Executor,
     /// The power supplies that are switched off.
@@ -178,7 +178,7 @@ impl World {
         machine.power_losses += 1;
         (machine.daemon, machine.remote_daemon) = (None, None);
         machine.services.clear();
-        (machine.memo, machine.orphans) = (None, Executor::default());
+        (machine.memo, machine.orphans) = Default::default();
         machine.terms.clear();
         (machine.boots_at, machine.restarts_at, machine.resets_at) = (None, None, None);
         let now = self.now;

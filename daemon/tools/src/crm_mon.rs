@@ -5,9 +5,10 @@ use std::ffi::OsString;
 use clap::{ArgAction, Parser};
 use pengine::report::monitor::{Form, Section, Selection, View};
 use pengine::{Cib, Settings, Snapshot};
-use pengine_host::monitor::{CrmMon, Monitor, Source, Way, refusal};
+use pengine_host::monitor::{CrmMon, Monitor, MonitorError, Source, Way, refusal};
 use pengine_host::time_zone::local_zone;
 
+use super::restart;
 use super::session::Session;
 use super::stonith_admin::history::{self, Entry, Progress};
 use super::{Environment, ToolOutput, installed, unparsed, xml};
@@ -56,7 +57,12 @@ pub(super) fn run(words: &[OsString], environment: &Environment) -> ToolOutput {
         Err(error) => return unparsed(&error),
     };
     let source = Source { socket: environment.socket.clone(), file: environment.cib_file.clone() };
-    match pengine_host::monitor::run(&tool, words, &source) {
+    let show = || pengine_host::monitor::run(&tool, words, &source);
+    let shown = show().or_else(|error| match &error {
+        MonitorError::Daemon(cause) if restart::finds_next_daemon(&source.socket, cause) => show(),
+        _ => Err(error),
+    });
+    match shown {
         Ok(out) => ToolOutput { out, ..ToolOutput::default() },
         Err(error) => {
             ToolOutput { status: error.exit_status(), out: refusal(&tool, words, &error), err: format!("crm_mon: {error}\n") }

@@ -48,7 +48,7 @@ use pengine_host::files::NewFile;
 
 pub use install::install;
 #[doc(hidden)]
-pub use restart::CALL_VARIABLE;
+pub use restart::{CALL_VARIABLE, is_part_of_operation};
 pub use session::Environment;
 #[doc(hidden)]
 pub use {

@@ -1,6 +1,7 @@
 //! A tool's connection to the daemon, and what the tool knows about the agent that calls it.
 
 use std::fmt::Display;
+use std::hash::{BuildHasher as _, RandomState};
 use std::path::{Path, PathBuf};
 use std::thread::sleep;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
@@ -12,6 +13,8 @@ use pengine_control::{
 };
 use pengine_controller::compat::RequestDetails;
 use pengine_controller::rejection::Rejection;
+
+use crate::restart::Repetition;
 
 /// How long to wait before looking again.
 pub(super) const PAUSE: Duration = Duration::from_millis(200);
@@ -144,6 +147,7 @@ pub(super) struct Session<'e> {
     /// The name of the `pcs` that has called the tool, and the saved configurations. Only a session inside the daemon has them.
     pub(super) relayed_pcs: Option<(&'e str, SavedConfigurations<'e>)>,
     client: Option<Client>,
+    has_lost_daemon: bool,
     /// What goes with each change.
     options: RequestOptions,
     /// The user whom the command line or the request of one of Pacemaker's tools names.
@@ -164,6 +168,7 @@ impl<'e> Session<'e> {
             relay: None,
             relayed_pcs: None,
             client: None,
+            has_lost_daemon: false,
             options,
             user: None,
             warnings: String::new(),
@@ -233,7 +238,23 @@ impl<'e> Session<'e> {
                 },
             );
         }
-        let options = self.options.clone();
+        self.exchange(request, self.options.clone())
+    }
+
+    /// Sends a request to the daemon. If that crashes before it answers, the next one gets the request, unless it could count twice.
+    fn exchange(
+        &mut self,
+        request: &Request,
+        mut options: RequestOptions,
+    ) -> Result<Result<(Reply, ReplyDetails), ClientError>, ToolError> {
+        let repetition = Repetition::of(request);
+        options.key = (repetition == Repetition::WithKey).then(|| RandomState::new().hash_one(std::process::id()));
+        let answer = self.client()?.ask_with(request, &options);
+        if repetition == Repetition::Forbidden || !matches!(answer, Err(ClientError::Broken { .. })) {
+            return Ok(answer);
+        }
+        (self.client, self.has_lost_daemon) = (None, true);
+        // It is sent only once more: it may itself be what makes the daemon crash, and a third crash gets the node fenced.
         Ok(self.client()?.ask_with(request, &options))
     }
 
@@ -257,7 +278,7 @@ impl<'e> Session<'e> {
         if self.file().is_some() {
             return Err(needs_cluster());
         }
-        let mut client = crate::restart::connect(&self.environment.socket)?;
+        let mut client = crate::restart::connect(&self.environment.socket, self.has_lost_daemon)?;
         if let Some(user) = &self.user {
             client.act_for(user);
         }
@@ -277,7 +298,7 @@ impl<'e> Session<'e> {
         if self.file().is_some() || self.relay.is_some() {
             return Ok(self.send(request)??.0);
         }
-        Ok(self.client()?.ask(request)?)
+        Ok(self.exchange(request, RequestOptions::default())??.0)
     }
 
     /// Sends a request that no file can answer. The caller handles a refusal.
@@ -285,7 +306,7 @@ impl<'e> Session<'e> {
         if self.relay.is_some() {
             return Ok(self.send(request)?.map(|(reply, _)| reply));
         }
-        Ok(self.client()?.ask(request))
+        Ok(self.exchange(request, RequestOptions::default())?.map(|(reply, _)| reply))
     }
 
     /// Sends an extended request. Returns false if the daemon is too old to know it.

@@ -39,6 +39,10 @@ pub struct RequestOptions {
     #[doc(hidden)]
     #[serde(skip_serializing_if = "Option::is_none")]
     pub original: Option<Box<Original>>,
+    /// A random number. An update of a transient attribute that is sent again with the same one counts only once.
+    #[doc(hidden)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub key: Option<u64>,
 }
 
 /// The field of any request that names the user whose access control lists apply to it.

@@ -1,8 +1,8 @@
 """Agents that outlive the only daemon end as they would have without its crash.
 
 Situation: there is one node. Four starts are under way when its daemon crashes. While no daemon runs, one of them
-prints a line, sets an attribute and succeeds, and one fails with a reason. The third hangs. The fourth is killed
-together with the process that would have recorded its result. Later the daemon crashes again.
+prints a line, sets an attribute and succeeds, and one fails with a reason. The third hangs. The fourth is killed.
+Later the daemon crashes again.
 Right result: the first service runs, and was started once. The other starts count as failed, and are never repeated.
 Rules: NODE-54, NODE-51, EXEC-6.
 """
@@ -22,7 +22,7 @@ op_defaults timeout=90s
 AGENTS = {
     "Talking": """#!/bin/sh
 [ "$1" = start ] || exec /usr/lib/ocf/resource.d/drill/Trace "$1"
-echo "$PPID -$$" >"/run/$OCF_RESOURCE_INSTANCE.processes"
+echo "-$$" >"/run/$OCF_RESOURCE_INSTANCE.processes"
 /usr/lib/ocf/resource.d/drill/Trace start || { echo "ocf-exit-reason:no room" >&2; exit 1; }
 echo started
 attrd_updater --name ready --update yes

@@ -104,7 +104,8 @@ impl Readers {
     }
 
     fn start(&self) -> io::Result<Reader> {
-        let (mut command, socket) = launch::own_program(self.program.as_ref().ok_or(ErrorKind::Unsupported)?, ARGUMENT)?;
+        let mut command = launch::command(self.program.as_ref().ok_or(ErrorKind::Unsupported)?);
+        let socket = launch::as_helper(&mut command, ARGUMENT)?;
         let process = launch::spawn(command.stdout(Stdio::null()).stderr(Stdio::null()))?;
         Ok(Reader { process, socket: BufReader::new(socket) })
     }

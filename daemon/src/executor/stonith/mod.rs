@@ -39,14 +39,14 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretVal
         return CallOutcome::exited(ocf_status::FINE, "");
     }
     let metadata = context.metadata.get(settings, &call.agent).await;
-    let device_call = DeviceCall { settings, call, metadata: metadata.as_ref(), secrets, limits };
+    let device_call = DeviceCall { context, call, metadata: metadata.as_ref(), secrets, limits };
     let outcome = match call.action.as_str() {
         // A device is started when it can be reached.
         "start" => device_call.act("monitor").await,
         "on" => device_call.unfence().await,
         // A device that can't reboot a node can cut it off from something, which is enough.
         "reboot" if device_call.lacks("reboot") => device_call.act("off").await,
-        "list" => device_call.list(context).await,
+        "list" => device_call.list().await,
         ASK_AUTOMATIC => answer(if device_call.on().is_some_and(|on| on.automatic) { IS_AUTOMATIC } else { "" }),
         action => device_call.act(action).await,
     };
@@ -76,7 +76,7 @@ fn outcome_of(action: &str, result: ProgramResult, secrets: &SecretValues) -> Ca
 
 /// An action of a device. It may take several calls of the agent.
 struct DeviceCall<'a> {
-    settings: &'a ExecutorSettings,
+    context: &'a Context,
     call: &'a AgentCall,
     metadata: Option<&'a AgentMetadata>,
     secrets: &'a SecretValues,
@@ -126,12 +126,12 @@ impl DeviceCall<'_> {
 
     /// Finds out whether the device knows the target: then the output is its name there. If the agent has no usable list, the
     /// device must tell the status of the target. If it can't do that either, it counts as knowing the target (STON-18, STON-19).
-    async fn list(&self, context: &Context) -> CallOutcome {
+    async fn list(&self) -> CallOutcome {
         let Some(port) = self.parameter(AgentCall::TARGET_PORT) else { return self.act("list").await };
         let is_list_wanted = self.parameter("pcmk_host_check") == Some("dynamic-list");
         if is_list_wanted || !self.lacks("list") {
             let (result, options) = (self.call_agent("list").await, self.device("list").options());
-            let mut known = context.device_lists.lock().await;
+            let mut known = self.context.device_lists.lock().await;
             if let ProgramResult::Exited(0, output) = &result {
                 known.insert(self.call.resource.clone(), (options.clone(), output.stdout.clone()));
             }
@@ -158,13 +158,14 @@ impl DeviceCall<'_> {
     }
 
     async fn call_agent(&self, action: &str) -> ProgramResult {
-        let Self { settings, call, limits, .. } = self;
+        let Self { context, call, limits, .. } = self;
+        let settings = &context.settings;
         let device = self.device(action);
         let Some(program) = program(settings, &call.agent, device.options()) else {
             return ProgramResult::NotFound(missing(settings, &call.agent));
         };
         let time = device.timeout().unwrap_or_else(|| Duration::from_millis(call.timeout_ms.into()));
-        device.run(&program, time, limits).await
+        device.run(context, call, &program, time, limits).await
     }
 }
 

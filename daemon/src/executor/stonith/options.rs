@@ -10,6 +10,7 @@ use tokio::time::{Instant, timeout};
 use super::super::call_limits::CallLimits;
 use super::super::process::{Program, ProgramResult};
 use crate::core::{AgentCall, AgentMetadata};
+use crate::executor::Context;
 
 /// How often to try an action in all, unless the device has its own number.
 const DEFAULT_TRIES: u32 = 2;
@@ -45,12 +46,18 @@ impl Device<'_> {
     }
 
     /// Runs a program until it succeeds, was tried often enough, or has used up most of `time` (STON-29).
-    pub(super) async fn run(&self, program: &Program, time: Duration, limits: &CallLimits) -> ProgramResult {
+    pub(super) async fn run(
+        &self,
+        context: &Context,
+        call: &AgentCall,
+        program: &Program,
+        time: Duration,
+        limits: &CallLimits,
+    ) -> ProgramResult {
         let mut tries = self.setting("retries").and_then(|tries| tries.trim().parse().ok()).unwrap_or(DEFAULT_TRIES);
         let (limits, last_start) = (limits.with_time(time), Instant::now() + time.mul_f64(LAST_START));
         loop {
-            let result =
-                if self.action == "list" { program.run_for_long_output(&limits).await } else { program.run(&limits).await };
+            let result = context.run_program(call, program.clone(), &limits).await;
             let may_work_later = match result {
                 ProgramResult::Exited(OFF, _) => self.action != "status",
                 ProgramResult::Exited(status, _) => status != 0,

@@ -9,7 +9,7 @@ use crate::cluster::ClusterNode;
 use crate::core::{
     ActionLogger, Attributes, Banishment, ChannelEvent, Core, CorosyncState, Now, ProcessExit, SbdTimes, Step, Tickets,
 };
-use crate::node::{Memo, Node, NodeEffect, NodeEvent, Reliability};
+use crate::node::{Memo, MemoEntry, Node, NodeEffect, NodeEvent, Reliability};
 use crate::worker::StartedInstance;
 
 /// A node of a cluster. Each list of nodes tells it to look at corosync's state again.
@@ -80,8 +80,8 @@ impl Node for CorosyncNode {
         self.node.coordinating_core()
     }
 
-    fn take_memo(&mut self) -> Option<Memo> {
-        self.node.take_memo()
+    fn take_memo(&mut self, wants_snapshot: bool) -> Option<MemoEntry> {
+        self.node.take_memo(wants_snapshot)
     }
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {

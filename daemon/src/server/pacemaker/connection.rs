@@ -145,11 +145,15 @@ impl Connection {
         if let Some(user) = request.user() {
             self.caller.named_user = Some(user.to_owned());
         }
+        if let Some(event) = request.event_after_crash() {
+            let datagrams = self.form.datagrams(id, flag::EVENT, &event, self.channel.largest());
+            self.prepare_farewell(datagrams.map_err(|error| self.too_large(error))?.first().map(Vec::as_slice))?;
+        }
         self.deliver(id, request.advance_notice()).await?;
         let failure = request.failure();
         let is_sbd = self.caller.is_privileged && self.caller.program == sbd::CLIENT_NAME;
         if is_sbd || purpose == IpcPurpose::Subscription(true) {
-            self.prepare_farewell()?;
+            self.prepare_farewell(None)?;
         }
         let answer = match (self.service, purpose) {
             (IpcService::Cib { .. }, IpcPurpose::Query) if is_sbd => {
@@ -198,12 +202,15 @@ impl Connection {
     }
 
     /// A client that stays connected must learn of a crash, or it would never connect to the next daemon (IPC-5).
-    fn prepare_farewell(&mut self) -> io::Result<()> {
+    fn prepare_farewell(&mut self, last_event: Option<&[u8]>) -> io::Result<()> {
         let Some(program) = self.shared.program.as_ref().filter(|_| self.caller.is_privileged) else { return Ok(()) };
         self.channel.prepare_farewell(|| {
             let mut command = Command::new(program);
             // With the daemon's name, it would be killed together with the daemon.
             command.arg0("pengine-farewell").arg(FAREWELL_ARGUMENT);
+            if let Some(event) = last_event {
+                ipc::set_last_event(&mut command, event);
+            }
             command
         })
     }

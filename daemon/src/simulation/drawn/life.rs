@@ -42,7 +42,12 @@ impl Life {
     pub fn new(seed: u64) -> Self {
         let mut chance = Rng::with_seed(seed);
         let settings = settings::draw(seed, &mut chance);
-        let configuration = Configuration::new(settings.iter().copied().filter(|_| chance.bool()).collect(), &mut chance);
+        // These rename the instances of a clone, which the simulated agents would take for other services.
+        let is_fixed = |setting: &Setting| matches!(setting.name, "globally-unique" | "clone-node-max");
+        let configuration = Configuration::new(
+            settings.iter().copied().filter(|setting| chance.bool() || is_fixed(setting)).collect(),
+            &mut chance,
+        );
         let site = Site { has_remotes: configuration.has_remote, ..Site::of(chance.u32(2..=3)) };
         let mut world = site.off(&configuration.xml());
         world.title = format!("PENGINE_SEED={seed}: {settings:?}\nat first {configuration:?}");

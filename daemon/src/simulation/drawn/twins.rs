@@ -4,8 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 use pengine::cib::ElementRef;
+use pengine::record::Entry;
 
 use super::life::{Life, NOTE, QUIET_MS, Wish};
+use crate::core::RemoteState;
+use crate::simulation::chance::Random;
+use crate::simulation::remotes::REMOTE;
+use crate::simulation::site::name;
 use crate::simulation::steps::Step;
 use crate::simulation::sweep::faults;
 use crate::simulation::trace::Event;
@@ -15,11 +20,14 @@ use crate::simulation::world::World;
 const LIVES: u64 = 160;
 /// How long the daemons are away, in milliseconds.
 const PAUSE_MS: u64 = 1_000;
+/// How many twins with other times are tried.
+const TIMINGS: u64 = 24;
 /// For how long after the last event a crash may come, in milliseconds.
 const WINDOW_MS: u64 = 25_000;
 
-/// The lives that equal only a twin that waits, and those that can't be compared.
+/// The lives that equal only a twin that waits, only one whose agents also take other times, and those that can't be compared.
 static DELAYED: AtomicU64 = AtomicU64::new(0);
+static RACING: AtomicU64 = AtomicU64::new(0);
 static EXCUSED: AtomicU64 = AtomicU64::new(0);
 
 /// How a life has ended.
@@ -73,8 +81,8 @@ fn attributes(state: ElementRef<'_>) -> impl Iterator<Item = String> {
 #[derive(Debug, Clone, Copy)]
 enum Pause {
     None,
-    /// They drop their transition, and decide nothing.
-    Wait,
+    /// They drop their transition, and decide nothing. With a seed, all work takes random times from then on.
+    Wait(Option<u64>),
     Crash,
 }
 
@@ -92,7 +100,12 @@ impl Twins {
         world.title += &format!("\nwith the pause {pause:?}");
         match pause {
             Pause::None => {}
-            Pause::Wait => world.interrupt_cluster(PAUSE_MS),
+            Pause::Wait(seed) => {
+                if seed.is_some() {
+                    world.chance = Box::new(Random::new(seed));
+                }
+                world.interrupt_cluster(PAUSE_MS);
+            }
             Pause::Crash => {
                 world.compares_documents = true;
                 self.victims.iter().for_each(|&node| world.crash_daemon(node));
@@ -129,6 +142,18 @@ fn moments(mut world: World) -> Vec<(usize, bool)> {
     moments
 }
 
+/// The nodes whose daemons may crash now, and whether all may do so at once. An operation on a remote node loses its result with its
+/// host's daemon (REMOTE-30), and only a running daemon knows that a disconnected remote node is down (NODE-51).
+fn candidates(world: &World) -> (Vec<u32>, bool) {
+    let remotes: Vec<_> = world.nodes().filter_map(|node| RemoteState::of(world.document(node), &name(REMOTE))).collect();
+    let entries = world.nodes().flat_map(|node| Entry::all_below(world.document(node).root()));
+    let mut places = entries.filter(Entry::is_pending).map(|entry| (entry.element().attr("on_node"), entry.key()));
+    let is_busy = places.any(|(node, key)| node == Some(&name(REMOTE)) || key.starts_with(&name(REMOTE)));
+    let is_host = |node: u32| remotes.iter().any(|remote| remote.host() == Some(&name(node)));
+    let is_connected = !world.site.has_remotes || (!remotes.is_empty() && remotes.iter().all(|remote| remote.host().is_some()));
+    (world.nodes().filter(|&node| !is_busy || !is_host(node)).collect(), is_connected && !is_busy)
+}
+
 fn live(seed: u64) {
     let mut life = Life::new(seed);
     let (waits, others): (Vec<_>, Vec<_>) = moments(life.world.clone()).into_iter().partition(|&(_, is_wait)| is_wait);
@@ -136,8 +161,9 @@ fn live(seed: u64) {
     let Some((steps, is_wait)) = life.chance.choice(moments) else { return count(&EXCUSED) };
     let end_ms = life.world.now + WINDOW_MS;
     (0..steps).for_each(|_| life.world.take(life.world.next_step(end_ms).unwrap()));
-    let victim = life.chance.u32(life.world.nodes());
-    let victims = if life.chance.u8(..5) == 0 { life.world.nodes().collect() } else { vec![victim] };
+    let (candidates, all_may_crash) = candidates(&life.world);
+    let Some(victim) = life.chance.choice(candidates) else { return count(&EXCUSED) };
+    let victims = if all_may_crash && life.chance.u8(..5) == 0 { life.world.nodes().collect() } else { vec![victim] };
     // At other moments a wish would race with messages that the crash loses.
     let wish = (is_wait && victims.len() == 1).then(|| (victim % life.world.site.nodes + 1, life.wish_about(victim)));
     let twins = Twins { world: life.world, victims, wish };
@@ -145,13 +171,19 @@ fn live(seed: u64) {
     // A test that fails prints the traces of the worlds that still exist.
     let (Some(undisturbed), _world) = twins.live(Pause::None) else { return count(&EXCUSED) };
     let (crashed, _world) = twins.live(Pause::Crash);
-    if crashed.as_ref().is_some_and(|crashed| crashed.differences_from(&undisturbed).is_empty()) {
+    let equals = |twin: &Outcome| crashed.as_ref().is_some_and(|crashed| crashed.differences_from(twin).is_empty());
+    if equals(&undisturbed) {
         return;
     }
-    let (Some(delayed), _world) = twins.live(Pause::Wait) else { return count(&EXCUSED) };
+    let (Some(delayed), _world) = twins.live(Pause::Wait(None)) else { return count(&EXCUSED) };
+    if equals(&delayed) {
+        return count(&DELAYED);
+    }
+    // For example, the instance that sets its score first is promoted.
+    let is_race = (0..TIMINGS).filter_map(|timing| twins.live(Pause::Wait(Some(timing))).0).any(|twin| equals(&twin));
     let differences = crashed.map(|crashed| crashed.differences_from(&delayed));
-    assert!(differences == Some(Vec::new()), "NODE-51: in life {seed}, a crash on {:?} leads to {differences:?}", twins.victims);
-    count(&DELAYED);
+    assert!(is_race, "NODE-51: in life {seed}, a crash on {:?} leads to {differences:?}", twins.victims);
+    count(&RACING);
 }
 
 fn count(lives: &AtomicU64) {
@@ -163,7 +195,7 @@ fn a_life_ends_the_same_with_and_without_a_crash() {
     pengine_testing::lives::all_end_well(LIVES, live);
     let (all, excused) = (pengine_testing::sample::count("PENGINE_LIVES", LIVES), EXCUSED.load(Relaxed));
     println!(
-        "of {all} lives, {DELAYED:?} equal only a twin that waits, and {excused} are fencing or restless even without a crash"
+        "of {all} lives, {DELAYED:?} equal only a twin that waits, {RACING:?} only one with other times, and {excused} are not compared"
     );
     assert!(excused <= 2 + all / 20, "too many lives are not compared");
 }

@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Rules, begun, ended, failed};
-use crate::node::Memo;
 use crate::simulation::site::number;
 use crate::simulation::trace::{Entry, Event};
 use crate::simulation::world::World;
@@ -46,10 +45,8 @@ impl Failures {
     pub(super) fn observe(&mut self, world: &World, rules: &Rules, entry: &Entry) {
         self.check_stops(world, rules, entry);
         // Failures outlast a crash of the daemon (NODE-51).
-        let has_memo = rules.is_strict
-            && entry.node > 0
-            && world.machine(entry.node).memo.as_ref().is_some_and(|memo| *memo != Memo::default());
-        if matches!(entry.event, Event::DaemonStarted) && !has_memo {
+        let has_memo = || rules.is_strict && world.machine(entry.node).memo.read(world.now).is_some();
+        if matches!(entry.event, Event::DaemonStarted) && !has_memo() {
             self.moments.retain(|(node, ..), _| *node != entry.node);
         }
         // A remote node loses its fail counts when its connection stops (REMOTE-25).

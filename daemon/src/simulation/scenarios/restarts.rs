@@ -1,6 +1,7 @@
 //! Daemons that crash, and are restarted by their service manager (NODE-50 to NODE-53).
 
-use pengine_control::{Lifetime, NodeChange, ResourceChange};
+use pengine_control::{Lifetime, NodeChange, Request, ResourceChange};
+use pengine_controller::compat::RequestDetails;
 
 use super::{check_services, usual, whole};
 use crate::simulation::agents::Fault;
@@ -120,18 +121,18 @@ fn an_old_score_promotes_nothing() {
     check_services(&world);
 }
 
-/// NODE-51: what has died with the daemon is started again, also if no probe finds anything unexpected.
+/// NODE-51: what has died with the daemon is an ordinary failure of its monitor.
 #[test]
 fn services_that_die_with_the_daemon_are_recovered() {
     for node in 1..=3 {
         let mut world = with_ties(Site::of(3));
         world.crash_daemon(node);
-        for service in ["stateful", "ping", "db", "queue"] {
-            world.crash_service(node, service);
-        }
+        let services = ["stateful", "ping", "db", "queue"];
+        let dead = services.iter().filter(|service| world.role(node, service).is_some()).count();
+        services.iter().for_each(|service| world.crash_service(node, service));
         world.run_for(30_000);
         check_services(&world);
-        assert_eq!(world.health(1).problems, [], "after the crash on n{node}");
+        assert_eq!(world.status(1).failures.len(), dead, "after the crash on n{node}");
     }
 }
 
@@ -219,4 +220,68 @@ fn failing_fencing_gets_no_other_node_fenced() {
     world.crash_daemon(4);
     world.run_for(90_000);
     assert_eq!(world.fenced(), [5]);
+}
+
+/// NODE-51: a short pause needs no probe. After a long one, the cluster finds what people have started meanwhile.
+#[test]
+fn only_a_long_absence_leads_to_probes() {
+    let mut world = whole("primitive job Dummy meta target-role=Stopped");
+    let probes = |world: &World| world.all_calls.iter().filter(|call| call.action == "probe").count();
+    let before = (probes(&world), interruptions(&world));
+    world.nodes().for_each(|node| world.crash_daemon(node));
+    world.run_for(30_000);
+    assert_eq!((probes(&world), interruptions(&world)), before);
+    world.nodes().for_each(|node| world.kill_daemon(node));
+    world.machine_mut(2).services.insert("job".to_owned(), crate::simulation::agents::Role::Started);
+    world.run_for(60_000);
+    world.nodes().for_each(|node| world.start_daemon(node));
+    world.run_for(30_000);
+    assert_eq!((world.active("job"), interruptions(&world)), (vec![], before.1 + 1));
+}
+
+/// NODE-51: the cluster's copy is enough for a daemon that couldn't write its memo.
+#[test]
+fn a_daemon_without_a_memo_continues() {
+    let mut world = with_ties(Site::of(3));
+    let (before, node) = (interruptions(&world), world.active("db")[0]);
+    world.crash_daemon(node);
+    world.machine_mut(node).memo = Default::default();
+    world.run_for(30_000);
+    assert_eq!((interruptions(&world), world.fenced()), (before, vec![]));
+    world.crash_service(node, "db");
+    world.run_for(20_000);
+    assert_eq!(world.calls("db", "stop").len(), 1, "db is monitored again");
+}
+
+/// NODE-51: a change counts even if the daemon returns after the wait, as it can while fencing fails.
+#[test]
+fn a_late_return_undoes_no_change() {
+    let mut world = whole("");
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.tool(3, attribute_update("score", Some("100"), Lifetime::Reboot, false, None));
+    world.kill_daemon(3);
+    world.run_for(1_000);
+    world.tool(1, attribute_update("score", None, Lifetime::Reboot, false, None).on("n3"));
+    world.run_for(20_000);
+    world.start_daemon(3);
+    world.run_for(30_000);
+    assert_eq!((world.query(1, 3, "score"), world.online()), (None, vec![1, 2, 3]));
+}
+
+/// NODE-54: an update that a node has acknowledged by itself is not lost, and one that a tool sends again counts once.
+#[test]
+fn an_update_counts_once_across_a_crash() {
+    let mut world = whole("");
+    let add = |world: &mut World| {
+        let update = Request::Agent(attribute_update("count", Some("value++"), Lifetime::Reboot, false, None));
+        let request = world.request_with(3, update, RequestDetails { key: Some("7".to_owned()), ..RequestDetails::default() });
+        world.wait_for_reply(3, request);
+    };
+    world.hang_daemon(world.coordinators()[0], 3_000);
+    add(&mut world);
+    world.crash_daemon(3);
+    world.run_for(10_000);
+    assert_eq!(world.query(1, 3, "count").as_deref(), Some("1"));
+    add(&mut world);
+    assert_eq!(world.query(1, 3, "count").as_deref(), Some("1"));
 }

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 
 use pengine_control::{ClusterStatus, Happening, Health, Reply, Request, TransitionState};
 
-use super::agents::{Executor, Fault};
+use super::agents::Fault;
 use super::disk::Disk;
 use super::site::Site;
 use super::trace::{Call, Event};
@@ -59,7 +59,7 @@ impl Alone {
         self.world.machine_mut(NODE).disk.close(&mut super::chance::Random::new(None));
         self.world.kill_daemon(NODE);
         let machine = self.world.machine_mut(NODE);
-        (machine.memo, machine.orphans) = (None, Executor::default());
+        (machine.memo, machine.orphans) = Default::default();
         machine.disk.configuration = change(std::mem::take(&mut machine.disk.configuration));
         self.world.start_daemon(NODE);
     }

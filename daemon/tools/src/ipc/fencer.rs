@@ -37,7 +37,15 @@ pub(super) fn answer(session: &mut Session<'_>, request: ElementRef<'_>, program
         "" if request.attr("crm_task") == Some("rm_node_cache") => return (ack(0), None),
         _ => Err(ToolError::usage(format_args!("the request '{operation}' for the fencer is not supported"))),
     };
-    let mut attributes = vec![("t", "stonith-ng"), ("st_op", operation)];
+    reply(request, outcome)
+}
+
+pub(super) fn answer_after_crash(request: ElementRef<'_>) -> String {
+    reply(request, Err(ToolError::failed("pengined has exited, but the fencing may go on; check 'stonith_admin --history'"))).0
+}
+
+fn reply(request: ElementRef<'_>, outcome: Result<String, ToolError>) -> Answered {
+    let mut attributes = vec![("t", "stonith-ng"), ("st_op", request.attr("st_op").unwrap_or_default())];
     attributes.extend(["st_callid", "st_callopt"].into_iter().filter_map(|name| Some((name, request.attr(name)?))));
     attributes.extend(result(outcome.as_ref().err().map(|error| error.message.as_str())));
     let data = outcome.as_ref().ok().filter(|data| !data.is_empty()).map(|data| element("st_calldata", &[], data));

@@ -161,6 +161,14 @@ impl IpcRequest {
         }
     }
 
+    /// The event that ends the tool's wait if the daemon crashes. Only a tool that is told to wait beyond its own timeout needs one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn event_after_crash(&self) -> Option<String> {
+        let waits_long = self.service == IpcService::Fencer && !self.waits && fencer::advance_notice(self.payload()).is_some();
+        waits_long.then(|| fencer::answer_after_crash(self.payload()))
+    }
+
     /// The answer in place of one that can't be sent, if the tool understands one.
     #[must_use]
     pub fn failure(&self) -> Option<IpcAnswer> {

@@ -97,6 +97,7 @@ impl RequestDetails {
             checks,
             takes_details: has_details(request) || options.forecast,
             wants_forecast: options.forecast,
+            key: options.key.filter(|_| matches!(request, Request::Agent(_))).map(|key| format!("{key:x}")),
             aim: options.aim.clone(),
             original: options.original.clone(),
             on_stuck_removal: options.restore.then_some(OnStuckRemoval::Restore { timeout_ms: options.restore_after_ms }),

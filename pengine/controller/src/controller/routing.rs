@@ -88,6 +88,10 @@ impl Controller {
         &mut self.state.core
     }
 
+    pub fn core_and_host(&mut self, node: &str) -> Option<(&Core, &mut Host)> {
+        Some((&self.state.core, self.state.workers.get_mut(node)?))
+    }
+
     pub fn hosts(&self) -> impl Iterator<Item = &Host> {
         self.state.workers.values()
     }

@@ -11,6 +11,8 @@ use super::status_change::node_state;
 
 /// The number for `INFINITY`.
 pub(super) const INFINITY: i64 = 1_000_000;
+/// How many keys of updates an attribute remembers.
+const UPDATE_KEYS: usize = 64;
 
 /// Sets or removes a transient attribute, as a tool asks.
 pub(super) fn update_attribute(
@@ -45,6 +47,19 @@ pub(super) fn update_attribute(
     }
     let creates_nothing = known.is_none() && !is_changed && dampening.is_none();
     if known.as_ref() != Some(&attribute) && !creates_nothing {
+        context.share(SharedChange::Attribute { name: name.to_owned(), attribute });
+    }
+}
+
+/// Whether an attribute has had the update with this key. Its tool has sent it again, because a crash has lost the answer.
+pub(super) fn has_had_update(context: &Context, name: &str, key: &str) -> bool {
+    context.shared.attributes.get(name).is_some_and(|attribute| attribute.update_keys.iter().any(|known| known == key))
+}
+
+pub(super) fn note_update(context: &mut Context, name: &str, key: &str) {
+    if let Some(mut attribute) = context.shared.attributes.get(name).cloned() {
+        attribute.update_keys.insert(0, key.to_owned());
+        attribute.update_keys.truncate(UPDATE_KEYS);
         context.share(SharedChange::Attribute { name: name.to_owned(), attribute });
     }
 }
@@ -87,7 +102,7 @@ pub(super) fn drop_waiting_value(context: &mut Context, node: &str, name: &str) 
 
 /// Drops the values of a node that aren't visible, because it has left, or was lost or fenced (ATTR-2).
 pub(super) fn drop_hidden_attributes(context: &mut Context, node: &str) {
-    if context.shared.attributes.has_values_of(node) {
+    if context.shared.attributes.has_values_of(node) || context.shared.reports.contains_key(node) {
         context.share(SharedChange::AttributesDropped { node: node.to_owned() });
     }
 }
@@ -119,15 +134,20 @@ pub(super) fn transient_attributes<'c>(cib: &'c Cib, node: &str) -> impl Iterato
 
 /// The value that a text stands for. `++` and `+=N` add to the present value, alone or after the word `value` (ATTR-11).
 pub(super) fn new_value(present: Option<&str>, value: &str) -> String {
-    let step = match value.strip_prefix("value").unwrap_or(value) {
-        "++" => Some(1),
-        other => other.strip_prefix("+=").and_then(number),
-    };
-    let Some(step) = step else { return value.to_owned() };
+    let Some(step) = increment_in(value) else { return value.to_owned() };
     match present.and_then(number).unwrap_or(0).saturating_add(step) {
         INFINITY.. => "INFINITY".to_owned(),
         sum if sum <= -INFINITY => "-INFINITY".to_owned(),
         sum => sum.to_string(),
+    }
+}
+
+/// What a text adds to the present value of an attribute. None if it replaces that value.
+#[must_use]
+pub fn increment_in(value: &str) -> Option<i64> {
+    match value.strip_prefix("value").unwrap_or(value) {
+        "++" => Some(1),
+        other => other.strip_prefix("+=").and_then(number),
     }
 }
 

@@ -140,7 +140,7 @@ impl Context {
             return;
         }
         self.document.apply(&change);
-        super::members::kept_state::follow_state_change(self, &change);
+        super::members::older_nodes::follow_state_change(self, &change);
         self.emit(CoreOutput::StateChanged(Box::new(change)));
     }
 

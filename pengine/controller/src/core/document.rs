@@ -138,6 +138,12 @@ impl Document {
         Ok(Self::of(Cib::parse(text)?))
     }
 
+    /// The same with an empty configuration.
+    pub(super) fn of_states(states: &[String]) -> Result<Self, CibError> {
+        let empty = r#"<cib validate-with="pacemaker-4.0"><configuration><crm_config/><nodes/><resources/><constraints/></configuration></cib>"#;
+        Self::assemble(empty, states)
+    }
+
     /// The document as it is saved on disk: without its status section.
     #[must_use]
     pub fn configuration(&self) -> String {
@@ -194,7 +200,7 @@ impl Document {
     }
 
     /// The history of a resource on a node.
-    pub(super) fn history(&self, node: &str, resource: &str) -> Option<ElementRef<'_>> {
+    pub(crate) fn history(&self, node: &str, resource: &str) -> Option<ElementRef<'_>> {
         history_in(node_state(&self.cib, node)?, resource)
     }
 

@@ -110,6 +110,14 @@ pub(super) fn record_outcome(context: &mut Context) {
     }
 }
 
+/// The cluster begins to wait for a daemon. If that returns in time, no later input shows its crash.
+pub(super) fn record_crash(context: &mut Context) {
+    if !awaited_daemons(context).is_empty() {
+        keep_input(context, NO_TRANSITION, None, &Probing::default());
+        context.journal.note_event();
+    }
+}
+
 /// The cluster has nothing left to do.
 pub(super) fn record_rest(context: &mut Context) {
     if std::mem::take(&mut context.journal.is_recovering) {

@@ -20,6 +20,8 @@ const ON_FAIL: &str = "CRM_meta_on_fail";
 /// coordinator can record the lock with the result.
 const LOCK: &str = "CRM_meta_shutdown_lock";
 
+const LAUNCHER: &str = "CRM_meta_container";
+
 /// The attribute of a monitor that says how many failures in a row count as one.
 pub(super) const FAILURE_THRESHOLD: &str = "failure-threshold";
 
@@ -73,6 +75,11 @@ pub struct RecurringKey {
 }
 
 impl RecurringKey {
+    /// Its name in histories, as in [`Operation::key`].
+    pub(crate) fn name(&self) -> String {
+        format!("{}_{}_{}", self.resource, self.action, self.interval_ms)
+    }
+
     /// The recurring operations that the history of a resource has.
     pub(super) fn all_in<'c>(history: ElementRef<'c>, resource: &'c str) -> impl Iterator<Item = Self> + 'c {
         history.children().filter_map(move |entry| {
@@ -120,7 +127,11 @@ impl Operation {
 
     /// The resource that runs the guest or bundle node which this operation connects or runs on.
     pub(super) fn launcher(&self) -> Option<&str> {
-        self.meta("CRM_meta_container")
+        self.meta(LAUNCHER)
+    }
+
+    pub(super) fn set_launcher(&mut self, launcher: &str) {
+        self.parameters.insert(LAUNCHER.to_owned(), launcher.to_owned());
     }
 
     /// An operation that no transition has planned, for a resource with this history.

@@ -15,6 +15,7 @@ use super::shared::KeptFailure;
 pub(super) const QUORUM_PANIC: &str = "no-quorum-panic";
 /// The attribute of a history that locks its resource to the node, and of an action that asks for that (HIST-75, FENCE-87).
 pub(super) const SHUTDOWN_LOCK: &str = "shutdown-lock";
+const NOT_RUNNING: i64 = 7;
 
 /// A change of the state.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,6 +30,8 @@ pub enum StatusChange {
     /// A failure from before the crash of a daemon joins the result of the first probe after it. Only nodes that wait for crashed
     /// daemons can read this (NODE-53).
     FailureRestored { node: String, resource: String, failure: KeptFailure },
+    /// A node is lost, and keeps its attributes for its next daemon. Nodes before version 0.1.3 can't read this.
+    DaemonLost { node: String },
     /// Corosync counts a node since this time, and its daemon has not joined. Without a time, corosync counts it no longer.
     NodePending {
         node: String,
@@ -69,6 +72,12 @@ impl StatusChange {
                 }
             }
             Self::FailureRestored { node, resource, failure } => restore_failure(cib, node, resource, failure),
+            Self::DaemonLost { node } => {
+                let state = node_state(cib, node).map(ElementRef::element_id);
+                let mut section = StatusSection::new(cib, false);
+                state.into_iter().for_each(|state| section.set_lost(state, ORIGIN));
+                section.finish();
+            }
             Self::NodePending { node, id, since, is_unseen } => {
                 let mut section = StatusSection::new(cib, false);
                 let state = section.node_state(node, Some(id)).ok();
@@ -144,6 +153,18 @@ pub(super) fn history_in<'c>(state: ElementRef<'c>, resource: &str) -> Option<El
 /// The last result in a history, if it is that of a demotion that succeeded.
 pub(super) fn last_demotion(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
     Entry::last_in(history).filter(|last| last.is_successful("demote")).map(|last| last.element())
+}
+
+/// Whether the last operation that has changed or probed an instance has left it stopped, if there is one.
+pub(super) fn ends_stopped(history: ElementRef<'_>) -> bool {
+    let tells = |entry: &Entry<'_>| entry.interval_ms() == 0 && !entry.is_pending() && entry.operation() != "notify";
+    let last = Entry::all_in(history).filter(tells).max_by_key(Entry::call);
+    last.is_none_or(|last| last.is_successful("stop") || (last.is_probe() && last.exit_status() == NOT_RUNNING))
+}
+
+/// Whether a history only says that its instance is stopped, so that nothing is lost with it.
+pub(super) fn may_be_probed_again(history: ElementRef<'_>) -> bool {
+    ends_stopped(history) && Entry::last_failure_in(history).is_none() && history.attr(SHUTDOWN_LOCK).is_none()
 }
 
 fn record_pending(section: &mut StatusSection<'_>, operation: &Operation, at: i64) {

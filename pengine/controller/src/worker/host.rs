@@ -10,8 +10,8 @@ use serde::{Deserialize, Serialize};
 use super::exits::Exits;
 use super::{CallPurpose, StartedInstance, Worker, WorkerEffect, unanswered};
 use crate::core::{
-    Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Command, Document, Now,
-    OpenOperations, Operation, ProcessExit, ReportSource, SharedState, StateChange, WorkerReport,
+    Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Command, Document, Now, Operation,
+    ProcessExit, ReportSource, SharedState, StateChange, WorkerReport,
 };
 
 /// The numbers of calls have the number of their connection above this bit.
@@ -54,6 +54,11 @@ impl Host {
         &self.own
     }
 
+    /// The same, to keep its memo and to continue from one.
+    pub fn own_mut(&mut self) -> &mut Worker {
+        &mut self.own
+    }
+
     /// All workers.
     pub fn workers(&self) -> impl Iterator<Item = &Worker> {
         std::iter::once(&self.own).chain(self.remotes.values().map(|remote| &remote.worker))
@@ -71,11 +76,6 @@ impl Host {
     /// See [`Worker::restore_instances`].
     pub fn restore_instances(&mut self, instances: Vec<StartedInstance>) {
         self.own.restore_instances(instances);
-    }
-
-    /// Continues the operations of an earlier daemon. Only [`Self::restore_instances`] may come before this.
-    pub fn resume(&mut self, now: Now, operations: OpenOperations) -> Vec<WorkerEffect> {
-        self.own.resume(now, operations)
     }
 
     /// See [`Worker::look_for_unconfigured`].

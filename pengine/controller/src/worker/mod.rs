@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::core::{
     Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, Command, Now, Operation, RecurringKey, ReportSource,
-    StartedInstances, StateChange, Work, WorkerReport,
+    StartedInstances, StateChange, Work, WorkNote, WorkerReport,
 };
 
 pub use crate::core::{InstanceChange, StartedInstance};
@@ -70,6 +70,12 @@ pub struct Worker {
     unconfirmed: BTreeMap<u64, WorkerReport>,
     /// The number of the last such report, for each recurring operation that has one.
     unconfirmed_recurring: BTreeMap<RecurringKey, u64>,
+    /// The highest number of a report that the coordinator has handled.
+    #[serde(skip)]
+    confirmed: u64,
+    /// The changes of the memo. None if nobody takes them.
+    #[serde(skip)]
+    notes: Option<Vec<WorkNote>>,
     /// The daemon is ending, and nothing new starts.
     is_ending: bool,
     repetitions: u64,
@@ -140,6 +146,8 @@ impl Worker {
             last_report: 0,
             unconfirmed: BTreeMap::new(),
             unconfirmed_recurring: BTreeMap::new(),
+            confirmed: 0,
+            notes: None,
             is_ending: false,
             repetitions: 0,
             effects: Vec::new(),
@@ -284,6 +292,8 @@ impl Worker {
 
     /// Forgets a report that the coordinator has handled.
     pub fn confirm_report(&mut self, number: u64) {
+        self.confirmed = self.confirmed.max(number);
+        self.notes.iter_mut().for_each(|notes| notes.push(WorkNote::Confirmed(number)));
         let key = self.unconfirmed.remove(&number).and_then(|report| report.source.operation()?.recurring_key());
         if let Some(key) = key.filter(|key| self.unconfirmed_recurring.get(key) == Some(&number)) {
             self.unconfirmed_recurring.remove(&key);
@@ -348,6 +358,7 @@ impl Worker {
     }
 
     fn take_effects(&mut self) -> Vec<WorkerEffect> {
+        self.note_effects();
         std::mem::take(&mut self.effects)
     }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::cib::MonitorOnExit;
 use serde::{Deserialize, Serialize};
 
-use crate::core::{CallEnd, CallId, CallResult, Now, Operation, RecurringKey, is_like_trial};
+use crate::core::{CallEnd, CallId, CallResult, Monitor, Now, Operation, RecurringKey, is_like_trial};
 
 /// How many extra runs a monitor may have between two regular ones.
 const EXTRA_RUNS: u8 = 2;
@@ -79,7 +79,14 @@ impl RecurringOperations {
         self.add(operation, now.monotonic_ms.saturating_add(delay_ms), None);
     }
 
-    fn add(&mut self, operation: &Operation, due: u64, last: Option<ResultSummary>) {
+    /// The operations that have a result, and aren't suspended.
+    pub(super) fn monitors(&self) -> impl Iterator<Item = Monitor> {
+        let active = self.operations.values().filter(|recurring| !matches!(recurring.state, State::Suspended(_)));
+        active.filter_map(|recurring| Some(Monitor { last: recurring.last?, operation: recurring.operation.clone() }))
+    }
+
+    /// Adds an operation that is due at this moment, in milliseconds.
+    pub(super) fn add(&mut self, operation: &Operation, due: u64, last: Option<ResultSummary>) {
         let Some(key) = operation.recurring_key() else { return };
         self.remove(&key);
         self.due.insert((due, key.clone()));

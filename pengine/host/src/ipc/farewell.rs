@@ -12,6 +12,14 @@ use rustix::io::Errno;
 use rustix::net::{SendFlags, send};
 use tokio::process::{Child, Command};
 
+/// The variable with the bytes of the last event, as decimal numbers.
+const LAST_EVENT: &str = "PENGINE_LAST_EVENT";
+
+/// Has the command of a farewell send a short event first, for a client that ignores the end of its connection.
+pub fn set_last_event(command: &mut Command, datagram: &[u8]) {
+    command.env(LAST_EVENT, datagram.iter().map(u8::to_string).collect::<Vec<_>>().join(" "));
+}
+
 /// The process that says farewell when this is dropped.
 #[derive(Debug)]
 pub(super) struct Farewell {
@@ -43,6 +51,10 @@ pub fn say_farewell() -> io::Result<()> {
         }
     }
     // The client may have closed the connection first.
+    if let Ok(numbers) = std::env::var(LAST_EVENT) {
+        let event: Vec<u8> = numbers.split(' ').map(str::parse).collect::<Result<_, _>>().map_err(io::Error::other)?;
+        let _ = send(io::stdin(), &event, SendFlags::DONTWAIT);
+    }
     let _ = send(io::stdin(), &[], SendFlags::DONTWAIT);
     Ok(())
 }

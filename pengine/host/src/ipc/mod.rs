@@ -12,7 +12,7 @@ use std::os::linux::net::SocketAddrExt as _;
 use std::os::unix::net::{SocketAddr, UnixListener};
 
 pub use channel::{Channel, Client};
-pub use farewell::say_farewell;
+pub use farewell::{say_farewell, set_last_event};
 pub use frame::{Form, Header, HeaderError, TooLarge, flag};
 pub use handshake::{is_greeting, read_greeting, refuse};
 pub use inbox::{Inbox, InboxError, Message};

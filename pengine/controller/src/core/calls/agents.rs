@@ -10,7 +10,9 @@ use pengine_control::{AgentAnswer, AgentRequest, Change, Lifetime, NodeChange, N
 use regex_lite::Regex;
 
 use super::Next;
-use crate::core::attributes::{INFINITY, attribute_names, new_value, newest_attribute, update_attribute};
+use crate::core::attributes::{
+    INFINITY, attribute_names, has_had_update, new_value, newest_attribute, note_update, update_attribute,
+};
 use crate::core::change::records::is_own_record;
 use crate::core::change::{Editor, set_option, set_permanent_attribute};
 use crate::core::configurator::ConfigurationChange;
@@ -19,12 +21,12 @@ use crate::core::document::base_name;
 use crate::core::executor::failure_counts::{clear_fail_counts, fail_count};
 use crate::core::known_nodes::configured_nodes;
 use crate::core::storable::transient_value;
-use crate::core::{Answer, Checks, ClusterOption};
+use crate::core::{Answer, ClusterOption, Terms};
 use crate::rejection::Rejection;
 
-pub(super) fn answer_agent(context: &mut Context, checks: Checks, what: &AgentRequest) -> Result<Next, Rejection> {
+pub(super) fn answer_agent(context: &mut Context, terms: &Terms, what: &AgentRequest) -> Result<Next, Rejection> {
     if let AgentRequest::SetAttribute { name, value, .. } = what {
-        checks.check_attribute(name, value.as_deref())?;
+        terms.checks.check_attribute(name, value.as_deref())?;
     }
     let answer = match what.clone() {
         AgentRequest::GetAttribute { name, node, lifetime } => attribute(context, &name, node.as_deref(), lifetime),
@@ -33,7 +35,10 @@ pub(super) fn answer_agent(context: &mut Context, checks: Checks, what: &AgentRe
         | AgentRequest::SetUtilization { .. } => return Ok(Next::Configure(ConfigurationChange::Agent(what.clone()))),
         AgentRequest::SetAttribute { name, value, node, private, dampening, .. } => {
             let (node, value) = (context.node_name(node.as_deref()), transient_value(&name, value.as_deref())?);
-            update_attribute(context, &node, &name, value.as_deref(), private, dampening);
+            if !terms.key.as_ref().is_some_and(|key| has_had_update(context, &name, key)) {
+                update_attribute(context, &node, &name, value.as_deref(), private, dampening);
+                terms.key.iter().for_each(|key| note_update(context, &name, key));
+            }
             Ok(AgentAnswer::Done)
         }
         AgentRequest::GetOption { name, set } => option_values(context, &name, set.as_deref()),

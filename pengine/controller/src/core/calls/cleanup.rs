@@ -18,6 +18,7 @@ use crate::core::fencing::FencerInput;
 use crate::core::fencing::failures::failed_fencing;
 use crate::core::fencing::permission::is_lost;
 use crate::core::journal::{record_outcome, record_request, record_state_before};
+use crate::core::members::restarts::paused_nodes;
 use crate::core::recording::ORIGIN;
 use crate::core::{Answer, Caller, Document, Operation, StateChange};
 use crate::rejection::Rejection;
@@ -31,7 +32,7 @@ pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Op
     let failed = failed_primitives(context);
     let (mut changes, unprobed) = (Vec::new(), recovered_on_unclean_nodes(context));
     for node in nodes_to_clean(context, node) {
-        let may_drop = (context.is_online(&node) || !is_lost(context, &node)) && !is_to_be_fenced(context, &node);
+        let may_drop = (context.is_online(&node) || !is_gone(context, &node)) && !is_to_be_fenced(context, &node);
         let (dropped, kept): (Vec<String>, Vec<String>) = primitives.iter().cloned().partition(|primitive| {
             let place = (primitive.clone(), node.clone());
             may_drop && failed.contains(&place) && !unprobed.contains(&place)
@@ -43,6 +44,11 @@ pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Op
         }
     }
     changes
+}
+
+/// Whether a node is lost, and the cluster doesn't merely wait for its daemon.
+fn is_gone(context: &Context, node: &str) -> bool {
+    is_lost(context, node) && !paused_nodes(context).iter().any(|paused| paused.eq_ignore_ascii_case(node))
 }
 
 /// Whether somebody has asked to fence a node. No cleanup ends that, and no probe runs there meanwhile.
@@ -84,7 +90,7 @@ fn primitives_to_refresh(context: &Context, resource: &str, node: Option<&str>) 
     let cleanup = ResourceChange::Cleanup { node: node.map(str::to_owned) };
     let change = state_change_for(context, &Change::Resource { resource: resource.to_owned(), change: cleanup })?;
     let Some(StateChange::Forgotten { primitives, .. }) = change else { return Ok(Vec::new()) };
-    if let Some(lost) = node.filter(|node| is_lost(context, node)) {
+    if let Some(lost) = node.filter(|node| is_gone(context, node)) {
         return Err(Rejection::RefreshOnLostNode(lost.to_owned()));
     }
     if let Some(node) = node.filter(|node| is_to_be_fenced(context, &context.node_name(Some(node)))) {
@@ -98,11 +104,11 @@ fn primitives_to_refresh(context: &Context, resource: &str, node: Option<&str>) 
     Ok(primitives)
 }
 
-/// The named node, or else those that are online. The history of a lost node is the only evidence of what it runs.
+/// The named node, or else those that are online or paused. The history of a lost node is the only evidence of what it runs.
 fn nodes_to_clean(context: &Context, node: Option<&str>) -> Vec<String> {
     match node {
         Some(_) => vec![context.node_name(node)],
-        None => context.online_nodes().map(str::to_owned).collect(),
+        None => context.online_nodes().chain(paused_nodes(context)).map(str::to_owned).collect(),
     }
 }
 

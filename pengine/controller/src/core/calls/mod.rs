@@ -111,7 +111,7 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Rej
             core.executor.fail_resource(context, resource, &node)?;
             context.changed()
         }
-        Ask::Agent(request) => return agents::answer_agent(context, call.terms.checks, request),
+        Ask::Agent(request) => return agents::answer_agent(context, &call.terms, request),
         Ask::SetMatchingAttributes { pattern, value, node, lifetime } => {
             let node = context.node_name(node.as_deref().or(by.remote.as_deref()).or(by.node.as_deref()));
             return agents::set_matching_attributes(context, &node, pattern, value.as_deref(), *lifetime);
@@ -121,7 +121,7 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Rej
             Answer::Agent(AgentAnswer::Done)
         }
         // All nodes receive the answer after everything that the node has sent before.
-        Ask::AwaitCluster => return agents::answer_agent(context, call.terms.checks, &AgentRequest::Nodes),
+        Ask::AwaitCluster => return agents::answer_agent(context, &call.terms, &AgentRequest::Nodes),
         Ask::Fence(request) => {
             let (request, origin, key) = (request.clone(), by.node.clone(), call.terms.key.clone());
             context.tell(FencerInput::Request { address, request, origin, key });

@@ -109,7 +109,8 @@ impl Executor {
         if operation.changes_role() || operation.is_reload() {
             cancel_all_recurring(context, &operation);
         }
-        if operation.changes_role() && operation.is_recorded_as_pending() {
+        // Only such an entry tells the next host of a remote node that a result is missing.
+        if operation.changes_role() && (operation.is_recorded_as_pending() || context.is_remote(&node)) {
             let operation = Box::new(operation.clone());
             context.share(SharedChange::Status(StatusChange::OperationPending { operation, at: context.now.epoch_s }));
         }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::careful::{Plan, PlanStep, Policy, Verb, decide};
 use pengine::cib::unheeded_options;
 use pengine::report::document::{NodeAction, PlannedAction};
-use pengine::{Cib, Schedule, Severity, base_name};
+use pengine::{Cib, Schedule, Severity};
 use pengine_control::Happening;
 
 use super::actions::cancel_unwanted_delayed;
@@ -20,13 +20,16 @@ use crate::core::fencing::{Fencer, FencerInput};
 use crate::core::journal::{Probing, keep_input};
 use crate::core::load::Limits;
 use crate::core::members::changes::{end_start_wait, has_unseen_pending_node};
-use crate::core::members::restarts::{end_waits, keep_only_probes, nodes_being_probed};
+use crate::core::members::older_nodes::{nodes_being_probed, probes_beside_agents};
+use crate::core::members::restarts::end_waits;
 use crate::core::overview::health::unheeded;
 use crate::core::remotes::forget_removed;
 use crate::core::remotes::paused_guests::reconnect_paused_guests;
 use crate::core::remotes::planning::{
-    may_fence_remotes, retry_left_nodes, urgent_probes, without_connecting_in_maintenance, without_unreachable_operations,
+    keep_only_probes, may_fence_remotes, retry_left_nodes, urgent_probes, without_connecting_in_maintenance,
+    without_unreachable_operations,
 };
+use crate::core::remotes::reconnection::{is_reconnecting, reconnect};
 use crate::core::remotes::stranded_guests::{reconnect_stranded_guests, without_restarts_of_stranded_guests};
 use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
 
@@ -68,6 +71,10 @@ impl Decision {
 impl Executor {
     /// Decides what to do if that is due, and begins the transition.
     pub fn decide_if_due(&mut self, context: &mut Context, fencer: &Fencer) {
+        reconnect(context);
+        if is_reconnecting(context) {
+            return;
+        }
         let Some(cause) = self.timer.take_due(context.now) else { return };
         end_start_wait(context);
         end_waits(context);
@@ -93,7 +100,8 @@ impl Executor {
         let remotes = !first.is_empty();
         let is_urgent = !context.members.online().quorum || whole.steps.iter().any(|step| step.fencing().is_some());
         let busy = self.busy_resources(context);
-        let beside_agents = if is_urgent { None } else { probes_beside_agents(&whole, &returned, &busy) };
+        let busy_names: Vec<&str> = busy.iter().map(|busy| busy.resource).collect();
+        let beside_agents = if is_urgent { None } else { probes_beside_agents(&whole, &returned, &busy_names) };
         let mut plan = independent_part(whole, context.document.cib(), &busy);
         let on_returned =
             plan.steps.iter().filter(|step| step.is_probe() && step.node().is_some_and(|node| returned.contains(node)));
@@ -173,19 +181,6 @@ impl Executor {
             self.timer.check_at(context.now, at);
         }
     }
-}
-
-/// The probes on nodes whose daemons have returned, of the resources that are merely connected to one that an agent is working on.
-/// They would count as stopped for as long as that takes. None if there are no such probes.
-fn probes_beside_agents(whole: &Plan, returned: &BTreeSet<String>, busy: &BTreeSet<BusyResource<'_>>) -> Option<Plan> {
-    if returned.is_empty() || busy.is_empty() {
-        return None;
-    }
-    let is_wanted = |step: &PlanStep| {
-        let is_busy = busy.iter().any(|busy| base_name(busy.resource) == step.primitive());
-        step.is_probe() && step.node().is_some_and(|node| returned.contains(node)) && !is_busy
-    };
-    Some(whole.clone().without(|step| !is_wanted(step))).filter(|probes| !probes.steps.is_empty())
 }
 
 /// Leaves out what only the coordinator knows to be harmful.

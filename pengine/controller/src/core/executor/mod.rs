@@ -24,6 +24,7 @@ use serde::{Deserialize, Serialize};
 
 use super::context::Context;
 use super::members::restarts::awaited_daemons;
+use super::remotes::reconnection::is_reconnecting;
 use super::shared::TransitionKey;
 use super::{ClusterOption, Operation, WorkerReport};
 use backoff::Backoff;
@@ -166,7 +167,7 @@ impl Executor {
         let has_to_wait = context.shared.fencing.is_active()
             || self.transitions.current().is_some_and(|runner| runner.abort_cause().is_none())
             || context.commands.has_fencing();
-        let due_ms = self.timer.deadline(self.is_busy(context)).filter(|_| !has_to_wait)?;
+        let due_ms = self.timer.deadline(self.is_busy(context)).filter(|_| !has_to_wait && !is_reconnecting(context))?;
         Some(due_ms.max(awaited_daemons(context).into_values().min().unwrap_or(0)))
     }
 

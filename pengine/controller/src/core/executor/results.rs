@@ -9,7 +9,7 @@ use super::notifications::note_success;
 use super::{ActionPlace, Executor};
 use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
-use crate::core::members::kept_state::restore_after_probe;
+use crate::core::members::older_nodes::restore_after_probe;
 use crate::core::open_commands::Purpose;
 use crate::core::remotes::connections::{counts, follow_result};
 use crate::core::remotes::silent_guests::launcher_to_restart;

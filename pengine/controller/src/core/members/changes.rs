@@ -5,8 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
-use super::restarts::{await_daemon, welcome_daemons};
-use crate::core::attributes::drop_hidden_attributes;
+use super::restarts::{end_pauses_of_lost_nodes, lose_member, review_waits};
 use crate::core::configurator::ConfiguratorInput;
 use crate::core::context::Context;
 use crate::core::executor::ExecutorInput;
@@ -41,13 +40,12 @@ pub(in crate::core) fn follow_membership(context: &mut Context) {
     for gone in context.document.online_members() {
         if !context.members.online().has(&gone.name) {
             context.journal.note_event();
-            await_daemon(context, &gone.name);
-            drop_hidden_attributes(context, &gone.name);
+            lose_member(context, &gone.name);
         }
     }
     let coordinator = context.settings.node_id.clone();
     change_membership(context, StateChange::Members { membership: context.members.online().clone(), coordinator });
-    welcome_daemons(context);
+    review_waits(context);
     let has_quorum = context.members.online().quorum;
     context.members.without_quorum_since.take_if(|_| has_quorum);
     note_quorum_panic(context);
@@ -109,6 +107,7 @@ pub(in crate::core) fn note_quorum_panic(context: &mut Context) {
 }
 
 fn reconcile_nodes(context: &mut Context) {
+    end_pauses_of_lost_nodes(context);
     note_pending_nodes(context);
     note_watchdog_obstacles(context);
     forget_removed_nodes(context);

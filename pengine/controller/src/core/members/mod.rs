@@ -1,9 +1,11 @@
 //! The nodes of the cluster: which are online, what they have said about themselves, and which are leaving.
 
 pub(super) mod changes;
-pub(super) mod kept_state;
+pub(super) mod continuation;
 pub(super) mod memo;
+pub(super) mod older_nodes;
 pub(super) mod restarts;
+pub(super) mod work_memo;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -7,7 +7,6 @@ use pengine_control::{ClusterStatus, Failure, ResourceStatus};
 
 use super::Overview;
 use crate::core::command::Work;
-use crate::core::members::restarts::returned_daemons;
 use crate::verdict::{IssueKind, pending_word, status_of};
 
 impl Overview<'_> {
@@ -43,7 +42,7 @@ impl Overview<'_> {
 
     /// Until the probes have ended, only a failed operation shows that a resource has failed.
     fn doubt_failures(&self, ClusterStatus { resources, failures, .. }: &mut ClusterStatus) {
-        let returned = returned_daemons(self.context);
+        let returned = self.returned_daemons();
         for resource in resources {
             match resource.node.as_deref() {
                 None => {

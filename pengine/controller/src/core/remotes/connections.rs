@@ -2,7 +2,7 @@
 
 use pengine::careful::Idleness;
 use pengine::cib::ElementRef;
-use pengine::record::{Entry, has_failed_stop};
+use pengine::record::{Entry, has_failed_stop, has_healed_failure};
 use pengine_control::Happening;
 
 use super::channel::{ChannelEnd, Greeting};
@@ -12,11 +12,11 @@ use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_tran
 use crate::core::configurator::{ConfigurationChange, ConfiguratorInput, PendingChange};
 use crate::core::context::Context;
 use crate::core::executor::ExecutorInput;
-use crate::core::members::kept_state::{kept_remote, restore_attributes};
+use crate::core::members::older_nodes::{kept_remote, restore_attributes};
 use crate::core::open_commands::Purpose;
 use crate::core::operation::REPORTED_FAILURE;
 use crate::core::shared::{RemotesChange, SharedChange};
-use crate::core::status_change::{SHUTDOWN_LOCK, histories_in};
+use crate::core::status_change::{SHUTDOWN_LOCK, histories_in, may_be_probed_again};
 use crate::core::{
     Answer, CallEnd, CallResult, Caller, Forget, Operation, RecurringKey, StartedInstances, StateChange, Terms, Work,
     configured_nodes, recording,
@@ -157,11 +157,16 @@ fn set_host(context: &mut Context, operation: &Operation, greeting: Option<&Gree
 fn moved(context: &mut Context, operation: &Operation, result: &CallResult) {
     let node = &operation.resource;
     set_host(context, operation, Greeting::in_result(result).as_ref());
+    cancel_monitors(context, node);
+    context.decide_after(0, &format!("the connection to {node} has moved"));
+}
+
+/// The monitors of a remote node end with its channel.
+fn cancel_monitors(context: &mut Context, node: &str) {
     let histories = histories_on(context, node).filter_map(|history| Some(RecurringKey::all_in(history, history.id()?)));
     for key in histories.flatten().collect::<Vec<_>>() {
-        context.change_state(StateChange::RecurringCancelled { node: node.clone(), key });
+        context.change_state(StateChange::RecurringCancelled { node: node.to_owned(), key });
     }
-    context.decide_after(0, &format!("the connection to {node} has moved"));
 }
 
 /// The node is up, and has to be probed (REMOTE-24).
@@ -179,7 +184,11 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     let has_restarted = kept.is_none() && greeting.as_ref().is_some_and(|greeting| known_run != Some(&greeting.run));
     // A probe could take what a failed stop has left for stopped (REMOTE-30).
     let stays_failed = |history| !has_restarted && has_failed_stop(history) && !has_pending_stop(history);
-    let is_kept = |history| stays_failed(history) || ElementRef::attr(history, SHUTDOWN_LOCK).is_some();
+    // Only the channel was interrupted, so the cluster still knows what runs there, even where it may not probe (NODE-51).
+    let continues = operation.is_probe() && was_up && !has_restarted;
+    let is_known =
+        |history| continues && !may_be_probed_again(history) && !Entry::all_in(history).any(|entry| entry.is_pending());
+    let is_kept = |history| is_known(history) || stays_failed(history) || ElementRef::attr(history, SHUTDOWN_LOCK).is_some();
     let dropped = histories_on(context, node).filter(|&history| !is_kept(history));
     let (stopping, others): (Vec<_>, Vec<_>) = dropped.partition(|&history| has_pending_stop(history));
     let [stopping, names]: [Vec<String>; 2] =
@@ -198,6 +207,7 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     if !names.is_empty() {
         context.change_state(StateChange::HistoriesRemoved { node: node.clone(), names });
     }
+    cancel_monitors(context, node);
     if context.shared.remotes.instances_on(node).next().is_some() {
         context.share(SharedChange::Remotes(RemotesChange::Probing { node: node.clone(), is_on: true }));
     }
@@ -217,6 +227,11 @@ fn has_pending_stop(history: ElementRef<'_>) -> bool {
 fn stop_again(context: &mut Context, node: &str, instance: String) {
     let key = RecurringKey { resource: instance.clone(), action: "stop".to_owned(), interval_ms: 0 };
     context.change_state(StateChange::RecurringCancelled { node: node.to_owned(), key });
+    // The scheduler stops a failed instance anyway, and would forget the failure of one with outdated parameters.
+    let history = context.document.history(node, &instance);
+    if history.is_some_and(|history| Entry::last_failure_in(history).is_some() && !has_healed_failure(history)) {
+        return;
+    }
     context.change_state(StateChange::Forgotten {
         primitives: vec![instance],
         node: Some(node.to_owned()),

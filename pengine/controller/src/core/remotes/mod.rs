@@ -5,6 +5,7 @@ pub(super) mod channel;
 pub(super) mod connections;
 pub(super) mod paused_guests;
 pub(super) mod planning;
+pub(super) mod reconnection;
 pub(super) mod removal;
 pub(super) mod silent_guests;
 pub(super) mod state;

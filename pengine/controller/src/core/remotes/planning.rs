@@ -11,7 +11,7 @@ use super::state::RemoteState;
 use crate::core::attributes::{newest_attribute, number};
 use crate::core::context::Context;
 use crate::core::executor::failure_counts::clear_fail_counts;
-use crate::core::members::kept_state::kept_remote;
+use crate::core::members::older_nodes::kept_remote;
 use crate::core::shared::{RemotesChange, SharedChange};
 use crate::core::{AgentCall, Operation};
 
@@ -114,4 +114,13 @@ pub(in crate::core) fn urgent_probes(context: &mut Context, plan: &mut Plan) -> 
     }
     let is_urgent = |place: (&str, &str)| unknown.contains(&place) || context.shared.remotes.probing().contains(place.1);
     plan.steps.iter().filter(|step| step.is_probe() && step.place().is_some_and(is_urgent)).map(|step| step.id).collect()
+}
+
+/// Cuts a plan down to some of its probes, and the connections that are to start. The rest of it takes services for stopped that these
+/// probes may find. Returns false if it has none of them.
+pub(in crate::core) fn keep_only_probes(plan: &mut Plan, probes: &BTreeSet<u32>) -> bool {
+    let connects = |step: &PlanStep| !step.verb.takes_down() && step.call().is_some_and(AgentInput::is_connection);
+    let is_kept = |step: &PlanStep| probes.contains(&step.id) || connects(step);
+    let part = (!probes.is_empty()).then(|| plan.clone().without(|step| !is_kept(step)));
+    part.filter(|part| part.steps.iter().any(|step| probes.contains(&step.id))).map(|part| *plan = part).is_some()
 }

@@ -21,6 +21,9 @@ pub struct Attribute {
     pub(crate) hidden: BTreeMap<String, Option<String>>,
     /// When these values become visible.
     pub(crate) release: Option<Deadline>,
+    /// The keys of the last updates that must not count twice, the newest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) update_keys: Vec<String>,
 }
 
 impl NodeAttributes {
@@ -46,7 +49,7 @@ impl NodeAttributes {
         self.0.insert(name.to_owned(), attribute);
     }
 
-    pub(super) fn drop_node(&mut self, node: &str) {
+    pub(crate) fn drop_node(&mut self, node: &str) {
         for attribute in self.0.values_mut() {
             attribute.hidden.remove(node);
         }
@@ -59,11 +62,16 @@ impl NodeAttributes {
     /// When partitions meet, the values that a node has for itself win (ATTR-3).
     pub(super) fn take_values_of(&mut self, node: &str, theirs: &Self) {
         self.drop_node(node);
+        self.add_values_of(node, theirs);
+    }
+
+    /// Takes the values of a node that only the other side has.
+    pub(crate) fn add_values_of(&mut self, node: &str, theirs: &Self) {
         for (name, their) in &theirs.0 {
             let without_values = || Attribute { hidden: BTreeMap::new(), release: None, ..their.clone() };
             let ours = self.0.entry(name.clone()).or_insert_with(without_values);
             if let Some(value) = their.hidden.get(node).filter(|_| ours.is_private == their.is_private) {
-                ours.hidden.insert(node.to_owned(), value.clone());
+                ours.hidden.entry(node.to_owned()).or_insert_with(|| value.clone());
                 ours.release = ours.release.take().or_else(|| their.release.clone());
             }
         }

@@ -19,7 +19,7 @@ pub use deadline::Deadline;
 pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
 pub use remotes::{RemotesChange, SharedRemotes};
-pub use restarts::{DaemonRestart, DelayedAttribute, KeptFailure, KeptRemote, KeptState, RestartStage};
+pub use restarts::{DaemonRestart, DelayedAttribute, KeptFailure, KeptRemote, KeptState, ReportCount, RestartStage};
 
 use super::status_change::StatusChange;
 use super::{Caller, Document};
@@ -44,6 +44,10 @@ pub struct SharedState {
     /// The nodes whose daemons have crashed, by name.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) restarts: BTreeMap<String, DaemonRestart>,
+    /// The cluster nodes whose whole states the document has, so that their next daemons could continue with them (NODE-51). All nodes
+    /// count the reports as they see them handled; the core only looks at the names.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub reports: BTreeMap<String, ReportCount>,
     #[serde(skip_serializing_if = "SharedRemotes::is_empty")]
     pub(crate) remotes: SharedRemotes,
     /// The only daemon has met no other one since its start, and its node was not the last to run.
@@ -123,7 +127,10 @@ impl SharedState {
         match change {
             SharedChange::Coordinator { run, now_ms } => self.deadlines().for_each(|deadline| deadline.adopt(run, *now_ms)),
             SharedChange::Attribute { name, attribute } => self.attributes.set(name, attribute.clone()),
-            SharedChange::AttributesDropped { node } => self.attributes.drop_node(node),
+            SharedChange::AttributesDropped { node } => {
+                self.attributes.drop_node(node);
+                self.reports.remove(node);
+            }
             SharedChange::Notifications(change) => self.notifications.apply(change),
             SharedChange::Fencing(change) => self.fencing.apply(change),
             SharedChange::Migration { resource, migration } => {
@@ -160,6 +167,23 @@ impl SharedState {
     #[must_use]
     pub fn has_decided(&self) -> bool {
         self.start_wait == StartWait::Over
+    }
+
+    pub(crate) fn end_wait_for(&mut self, node: &str) {
+        if let Some(restart) = self.restarts.get_mut(node).filter(|restart| matches!(restart.stage, RestartStage::Awaited { .. }))
+        {
+            restart.stage = RestartStage::Over;
+        }
+    }
+
+    /// Lets no daemon continue, because an older node has joined. One that is awaited gets its attributes back from its memo.
+    pub fn forget_pauses(&mut self) {
+        self.remotes.reconnections.clear();
+        for node in std::mem::take(&mut self.reports).keys() {
+            if let Some(DaemonRestart { stage: RestartStage::Awaited { boot, .. }, .. }) = self.restarts.get_mut(node) {
+                *boot = None;
+            }
+        }
     }
 
     /// Forgets the crashes of daemons, which would go out of date beside nodes that can't be told about them.

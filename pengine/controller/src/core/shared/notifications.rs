@@ -71,8 +71,11 @@ impl OwedNotifications {
         })
     }
 
-    /// Adds the transitions that only the other one has.
-    pub(crate) fn add_unknown(&mut self, theirs: &Self) {
+    /// Adds what another node knew when all daemons crashed. A step that either has seen succeed is no longer owed.
+    pub(crate) fn combine(&mut self, theirs: &Self) {
+        for (key, steps) in &mut self.0 {
+            steps.retain(|action, _| theirs.steps(key).is_none_or(|owed| owed.contains_key(action)));
+        }
         let known = self.transitions();
         self.0.extend(theirs.0.iter().filter(|(key, _)| !known.contains(key)).cloned());
     }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::StartedInstance;
+use crate::core::{Operation, StartedInstance};
 
 /// What all nodes know about remote nodes beside the document.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -14,6 +14,9 @@ pub struct SharedRemotes {
     instances: BTreeMap<String, BTreeMap<String, StartedInstance>>,
     /// The nodes that were connected again while they had such instances, and whose probes have not ended.
     probing: BTreeSet<String>,
+    /// The probes with which hosts are to connect again after a crash of their daemons.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) reconnections: Vec<Operation>,
 }
 
 /// A change of that.
@@ -29,6 +32,8 @@ pub enum RemotesChange {
         node: String,
         is_on: bool,
     },
+    /// The reconnections have begun. Nodes before version 0.1.3 can't read this.
+    Reconnecting,
     /// Nothing runs on a node any more.
     Forgotten {
         node: String,
@@ -48,6 +53,13 @@ impl SharedRemotes {
         self.instances.get(node)?.get(resource)
     }
 
+    /// Takes the instances on a node from the other side, unless some are known.
+    pub(crate) fn add_instances_on(&mut self, node: &str, theirs: &Self) {
+        if let Some(instances) = theirs.instances.get(node) {
+            self.instances.entry(node.to_owned()).or_insert_with(|| instances.clone());
+        }
+    }
+
     pub(crate) fn probing(&self) -> &BTreeSet<String> {
         &self.probing
     }
@@ -61,6 +73,7 @@ impl SharedRemotes {
             }
             RemotesChange::Probing { node, is_on: true } => drop(self.probing.insert(node.clone())),
             RemotesChange::Probing { node, is_on: false } => drop(self.probing.remove(node)),
+            RemotesChange::Reconnecting => self.reconnections.clear(),
             RemotesChange::Forgotten { node } => {
                 self.instances.remove(node);
                 self.probing.remove(node);

@@ -6,6 +6,15 @@ use serde::{Deserialize, Serialize};
 
 use super::Deadline;
 
+/// How many of a node's reports have gone into its state.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReportCount {
+    /// Daemons that hand a memo on number their reports in one series. This is the run of the first one.
+    pub series: String,
+    /// The number of the last report.
+    pub handled: u64,
+}
+
 /// The crashes of one node's daemon.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DaemonRestart {
@@ -22,16 +31,17 @@ pub enum RestartStage {
         until: Deadline,
         /// The boot of the machine at the crash.
         boot: Option<String>,
+        /// Empty unless the cluster has older nodes.
         kept: KeptState,
     },
-    /// The next daemon has joined, and the cluster finds out what runs on its node.
+    /// Only with older nodes: the next daemon has joined, and the cluster finds out what runs on its node.
     Probing {
         kept: KeptState,
     },
     Over,
 }
 
-/// What the cluster knew about the node, and probes can't find out again.
+/// What a cluster with older nodes knew about the node, and probes can't find out again.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeptState {
     /// The transient attributes, until the node has them again.

@@ -1,19 +1,19 @@
-//! Keeps what probes can't find out again about a node whose daemon has crashed, and puts it back afterwards (NODE-51).
+//! Keeps what probes can't find out again about a node whose daemon has crashed, and puts it back afterwards.
 
 use pengine::base_name;
 use pengine::cib::ElementRef;
 use pengine::record::{Entry, OUTDATED, is_instance, last_entry, remembers_failures};
 use pengine_control::Dampening;
 
-use super::restarts::set_stage;
 use crate::core::attributes::{newest_attribute, set_transient_attribute, transient_attributes, update_attribute};
 use crate::core::context::Context;
+use crate::core::members::restarts::set_stage;
 use crate::core::shared::{DelayedAttribute, KeptFailure, KeptRemote, KeptState, RestartStage, SharedChange};
 use crate::core::status_change::{StatusChange, histories_in, node_state};
 use crate::core::{Document, Forget, RemoteState, SharedState, StateChange};
 
 /// What has to be kept of a node that the document still has as it was.
-pub(super) fn kept_state(document: &Document, shared: &SharedState, node: &str) -> KeptState {
+pub(in crate::core) fn kept_state(document: &Document, shared: &SharedState, node: &str) -> KeptState {
     // After a second crash, the document lacks what was not probed since the first one.
     let mut kept = probed_node(shared, node).cloned().unwrap_or_default();
     keep_attributes(&mut kept, document, shared, node);

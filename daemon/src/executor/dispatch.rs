@@ -1,0 +1,107 @@
+//! Decides who carries out a call: the runner, an earlier runner that has begun it, systemd, or the daemon itself.
+
+use std::io;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use super::Context;
+use super::call_limits::CallLimits;
+use super::call_record::{self, Note, Record, RecordFile};
+use super::earlier_calls::{self, LOST_RESULT};
+use super::job::Job;
+use super::memo_store::Caller;
+use super::outcome::{CallOutcome, ocf_status};
+use super::process::{Program, ProgramResult};
+use super::service_pipes::Origin;
+use super::streams::MAX_KEPT;
+use crate::core::{AgentCall, AgentClass};
+
+/// How much of a fence device's list is kept. Only a program that has gone wrong writes more.
+const MAX_LIST: usize = 64 * 1024 * 1024;
+/// After so many runners have failed to do a job, the daemon does it.
+const RUNNERS: usize = 2;
+
+impl Context {
+    /// The record of a call that the memo has from this daemon, or from an earlier one.
+    fn record_of(&self, call: &AgentCall, caller: Caller) -> Option<PathBuf> {
+        self.memos.as_ref().filter(|memos| memos.caller(call.id) == Some(caller)).map(|memos| memos.record(call.id))
+    }
+
+    pub(super) fn is_resumed(&self, call: &AgentCall) -> bool {
+        self.record_of(call, Caller::Earlier).is_some()
+    }
+
+    /// How long a call has run under earlier daemons, as far as its record tells.
+    pub(super) fn time_spent(&self, call: &AgentCall) -> Duration {
+        self.record_of(call, Caller::Earlier)
+            .and_then(|path| Record::read(&path).ok())
+            .map_or(Duration::ZERO, |record| record.time_spent())
+    }
+
+    /// Runs an agent, or waits for the one that an earlier daemon has had started for this call.
+    pub(super) async fn run_program(&self, call: &AgentCall, program: Program, limits: &CallLimits) -> ProgramResult {
+        let result = match self.record_of(call, Caller::Earlier) {
+            Some(record) => {
+                earlier_calls::result_of(&record, Duration::from_millis(call.timeout_ms.into()), program.grace, limits).await
+            }
+            None => self.run_job(&self.job(call, program, limits), limits).await.map(Some),
+        };
+        match result {
+            Ok(result) => result.unwrap_or_else(|| ProgramResult::Refused(LOST_RESULT.to_owned())),
+            Err(error) => ProgramResult::Refused(format!("{LOST_RESULT}: {error}")),
+        }
+    }
+
+    fn job(&self, call: &AgentCall, mut program: Program, limits: &CallLimits) -> Job {
+        let lasting = self.record_of(call, Caller::This);
+        let origin = Origin { resource: call.resource.clone(), action: call.action.clone(), is_lasting: lasting.is_some() };
+        let record = lasting.unwrap_or_else(|| call_record::new_path(&self.settings));
+        program.environment.insert(call_record::VARIABLE.to_owned(), record.into());
+        let is_check = match call.action.as_str() {
+            "monitor" | "status" | "list" => true,
+            "start" => call.agent.class == AgentClass::Stonith,
+            _ => false,
+        };
+        Job {
+            program,
+            origin,
+            time: limits.rest(),
+            most_output: if call.action == "list" { MAX_LIST } else { MAX_KEPT },
+            is_check,
+        }
+    }
+
+    async fn run_job(&self, job: &Job, limits: &CallLimits) -> io::Result<ProgramResult> {
+        for runner in self.runner.iter().cycle().take(RUNNERS) {
+            if let Some(result) = runner.run(job, &limits.with_time(job.time)).await? {
+                return Ok(result);
+            }
+        }
+        Ok(job.run(self.if_recorded(job.begin(), job.origin.is_lasting), &limits.with_time(job.time)).await)
+    }
+
+    /// A call must not fail for want of a record. But with its memo, the next daemon would take the call for one that never began.
+    fn if_recorded(&self, record: io::Result<RecordFile>, is_lasting: bool) -> Option<RecordFile> {
+        record.inspect_err(|error| self.memos.iter().filter(|_| is_lasting).for_each(|memos| memos.discard(error))).ok()
+    }
+
+    /// Runs a call for a systemd unit. The job of an earlier daemon goes on in systemd, and the unit's state tells its result.
+    pub(super) async fn run_unit(&self, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
+        if let Some(record) = self.record_of(call, Caller::This) {
+            self.if_recorded(RecordFile::create(&record, &Note::InUnit), true);
+        }
+        let is_resumed = self.is_resumed(call);
+        match call.action.as_str() {
+            // A second start could come after the cluster has started the service elsewhere.
+            "start" if is_resumed => {
+                let found = self.systemd.run(&AgentCall { action: "monitor".to_owned(), ..call.clone() }, limits).await;
+                match found.exit_status {
+                    ocf_status::NOT_RUNNING => CallOutcome { exit_status: ocf_status::FAILED, ..found },
+                    _ => found,
+                }
+            }
+            "reload" if is_resumed => CallOutcome::error(LOST_RESULT),
+            _ => self.systemd.run(call, limits).await,
+        }
+    }
+}

@@ -1,0 +1,31 @@
+//! What a daemon and its runner tell each other, each in a line of JSON. Both are the same program, so these never meet another version.
+
+use std::io;
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use tokio::io::{AsyncBufRead, Lines};
+
+use super::super::process::ProgramResult;
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) enum Order<Job> {
+    Run(u64, Job),
+    Cancel(u64),
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+pub(super) struct Answer {
+    pub(super) job: u64,
+    /// None if the runner has started nothing, because it can't write the record.
+    pub(super) result: Option<ProgramResult>,
+}
+
+pub(super) fn line_of(message: &impl Serialize) -> io::Result<String> {
+    Ok(serde_json::to_string(message)? + "\n")
+}
+
+/// The end of the connection is an error, too.
+pub(super) async fn next<T: DeserializeOwned>(lines: &mut Lines<impl AsyncBufRead + Unpin>) -> io::Result<T> {
+    Ok(serde_json::from_str(&lines.next_line().await?.ok_or(io::ErrorKind::UnexpectedEof)?)?)
+}

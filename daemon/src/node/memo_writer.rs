@@ -1,0 +1,137 @@
+//! Keeps the memo up to date. An event adds only what it has changed about this node.
+
+use super::memo::{AcceptedUpdate, KnownTickets, Memo, MemoEntry};
+use crate::core::{Document, NodeMemo, NodeNote, Now, OlderMemo, Settings, SharedChange, SharedState, StateChange};
+use crate::worker::{Worker, WorkerEffect};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Stage {
+    /// The node has no state yet.
+    Starting,
+    /// The document doesn't have the node's state yet, so that of the earlier daemon's memo stays.
+    Inheriting,
+    Member,
+    Over,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct MemoWriter {
+    /// A member's state is in its document and its worker, and not here.
+    memo: Memo,
+    stage: Stage,
+    notes: Vec<NodeNote>,
+    has_other_updates: bool,
+    needs_snapshot: bool,
+}
+
+impl MemoWriter {
+    pub(crate) fn new(settings: &Settings) -> Self {
+        let Settings { node: name, node_id, has_cluster, run_id: series, .. } = settings.clone();
+        let memo = Memo { name, id: Some(node_id), has_cluster, series, ..Memo::default() };
+        Self { memo, stage: Stage::Starting, notes: Vec::new(), has_other_updates: false, needs_snapshot: false }
+    }
+
+    /// Goes on with the memo of a crashed daemon, and lets a new worker continue its operations.
+    pub(crate) fn inherit(&mut self, mut memo: Memo, now: Now, worker: &mut Worker) -> Vec<WorkerEffect> {
+        let mut effects = Vec::new();
+        if memo.older.is_none() {
+            effects = worker.resume_instances(&memo.state.work);
+        } else {
+            (memo.id, memo.series) = (self.memo.id.clone(), self.memo.series.clone());
+        }
+        effects.extend(worker.resume(now, &mut memo.state.work));
+        worker.take_notes();
+        (self.memo, self.stage, self.needs_snapshot) = (memo, Stage::Inheriting, true);
+        effects
+    }
+
+    pub(crate) fn memo(&self) -> &Memo {
+        &self.memo
+    }
+
+    /// The memo of the crashed daemon, until the cluster has taken the node in.
+    pub(crate) fn inherited(&self) -> Option<&Memo> {
+        (self.stage == Stage::Inheriting).then_some(&self.memo)
+    }
+
+    pub(crate) fn has_joined(&self) -> bool {
+        matches!(self.stage, Stage::Member | Stage::Over)
+    }
+
+    /// From now on, the document has the node's state.
+    pub(crate) fn join(&mut self) {
+        if self.stage != Stage::Over {
+            (self.memo.state, self.memo.older) = (NodeMemo::default(), None);
+            (self.stage, self.needs_snapshot) = (Stage::Member, true);
+        }
+    }
+
+    /// A term has begun without the inherited state, so no later one may continue with it.
+    pub(crate) fn give_up_state(&mut self, older: OlderMemo) {
+        (self.memo.older, self.needs_snapshot) = (Some(older), true);
+    }
+
+    pub(crate) fn note_state_change(&mut self, change: &StateChange, document: &Document) {
+        if !self.has_joined() && matches!(change, StateChange::Members { membership, .. } if membership.has(&self.memo.name)) {
+            self.join();
+        }
+        self.note(|name| NodeNote::of_state(change, name, document));
+    }
+
+    pub(crate) fn note_shared_change(&mut self, change: &SharedChange, document: &Document) {
+        self.note(|name| NodeNote::of_shared(change, name, document));
+    }
+
+    /// A snapshot that is due will have the change anyway. So nothing piles up for a program that never takes the entries.
+    fn note(&mut self, note: impl FnOnce(&str) -> Option<NodeNote>) {
+        if self.stage == Stage::Member && !self.needs_snapshot {
+            self.notes.extend(note(&self.memo.name));
+        }
+    }
+
+    /// Notes what only a node of a cluster has.
+    pub(crate) fn note_cluster(
+        &mut self,
+        tickets: Option<KnownTickets>,
+        is_start_state_due: bool,
+        accepted: Vec<AcceptedUpdate>,
+    ) {
+        self.needs_snapshot |= (&tickets, is_start_state_due) != (&self.memo.tickets, self.memo.is_start_state_due);
+        self.has_other_updates |= accepted != self.memo.accepted;
+        (self.memo.tickets, self.memo.is_start_state_due, self.memo.accepted) = (tickets, is_start_state_due, accepted);
+    }
+
+    /// The node has left in order or was fenced, so the next daemon begins anew.
+    pub(crate) fn end(&mut self) {
+        (self.stage, self.needs_snapshot) = (Stage::Over, true);
+    }
+
+    /// What the memo lacks since the last call.
+    pub(crate) fn take(
+        &mut self,
+        wants_snapshot: bool,
+        document: &Document,
+        shared: &SharedState,
+        worker: &mut Worker,
+    ) -> Option<MemoEntry> {
+        let (work, notes) = (worker.take_notes(), std::mem::take(&mut self.notes));
+        let is_whole = std::mem::take(&mut self.needs_snapshot) || wants_snapshot;
+        let accepted = std::mem::take(&mut self.has_other_updates).then(|| self.memo.accepted.clone());
+        if self.stage == Stage::Inheriting {
+            work.iter().for_each(|note| self.memo.state.work.apply(note.clone()));
+        }
+        let snapshot = match self.stage {
+            Stage::Over if is_whole => Memo::default(),
+            Stage::Starting | Stage::Over => return None,
+            Stage::Inheriting if is_whole => self.memo.clone(),
+            Stage::Member if is_whole => {
+                Memo { state: NodeMemo::of(&self.memo.name, document, shared, worker.memo()), ..self.memo.clone() }
+            }
+            Stage::Inheriting | Stage::Member => {
+                let notes: Vec<NodeNote> = work.into_iter().map(NodeNote::Work).chain(notes).collect();
+                return (!notes.is_empty() || accepted.is_some()).then_some(MemoEntry::Changes(notes, accepted));
+            }
+        };
+        Some(MemoEntry::Snapshot(Box::new(snapshot)))
+    }
+}
