@@ -125,7 +125,13 @@ impl Joining {
         }
     }
 
-    /// The states that the new term begins with, apart from those that running daemons bring along.
+    /// Whether the only newcomers are daemons that continue. The states then keep their order, which decides some ties in plans.
+    fn is_end_of_pause(&self, agreement: &Agreement) -> bool {
+        self.capabilities(agreement).keeps_states()
+            && self.joins.keys().all(|&id| self.is_informed(id, agreement) || self.continuation(id, agreement).is_some())
+    }
+
+    /// The states that the new term begins with. Except at the end of a pause, running daemons bring their own along.
     fn further_states(&self, agreement: &Agreement, replica: &Replica) -> Result<Vec<String>, CibError> {
         let (document, memos) = (replica.document(), self.older_memos(agreement));
         let mut states = BTreeMap::new();
@@ -137,6 +143,10 @@ impl Joining {
                 // A daemon that starts has no history, except its locks (NODE-37).
                 (None, None) => states.extend(document.locks_of(&join.name).map(named)),
             }
+        }
+        if self.is_end_of_pause(agreement) {
+            let known = document.states().into_iter().map(|(name, state)| states.remove(&name).unwrap_or(state));
+            return Ok([known.collect::<Vec<_>>(), states.into_values().collect()].concat());
         }
         // A node may come back under a new name. The state under its old name is then outdated, too.
         let former_names = self.joins.keys().filter_map(|id| name_in_state(document.cib(), &id.to_string()));
@@ -515,7 +525,7 @@ impl ClusterNode {
     /// Takes over the configuration and the state of the new term. If the node's own configuration has changes that this one
     /// lacks, it is set aside.
     fn synchronize(&mut self, agreement: &Agreement, joining: &Joining) -> Result<(), CibError> {
-        let joins: Vec<&Join> = joining.joins.values().collect();
+        let joins: Vec<&Join> = if joining.is_end_of_pause(agreement) { Vec::new() } else { joining.joins.values().collect() };
         let (ours, source) = (self.replica.version(), agreement.configuration_source);
         let is_informed = joining.is_informed(self.id, agreement);
         let replaced = self.replica.begin_synchronized_term(agreement, &joining.term_start, &joins, is_informed)?;

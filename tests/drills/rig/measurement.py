@@ -58,11 +58,14 @@ def configuration_with_remotes(remotes: int) -> str:
 
 
 def usage(is_meant: Callable[[str], bool] = is_of_cluster_node, kind: str = "Pss") -> tuple[float, float]:
-    """CPU seconds and megabytes of some daemons, without corosync and agents. `kind` is a line of smaps_rollup."""
+    """CPU seconds and megabytes of some daemons, with their helpers but without corosync and agents.
+
+    `kind` is a line of smaps_rollup.
+    """
     ticks = kilobytes = 0
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError, IndexError):  # it has ended meanwhile
-            if is_meant((process / "comm").read_text()):
+            if is_meant((process / "exe").readlink().name):
                 ticks += sum(map(int, (process / "stat").read_text().split()[13:15]))
                 kilobytes += int((process / "smaps_rollup").read_text().split(f"{kind}:")[1].split()[0])
     return ticks / os.sysconf("SC_CLK_TCK"), kilobytes / 1024

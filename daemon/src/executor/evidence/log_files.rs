@@ -18,8 +18,10 @@ pub(super) struct LogFiles {
     /// Those that the resource's parameters name, or that its processes have open, each with those who have chosen it.
     own: BTreeMap<PathBuf, BTreeSet<Party>>,
     /// During an operation this has all in [`LOG_FOLDER`], too.
-    lengths: BTreeMap<PathBuf, Length>,
+    lengths: Lengths,
 }
+
+pub(super) type Lengths = BTreeMap<PathBuf, Length>;
 
 fn length_of(path: &Path) -> Task {
     Task { path: path.to_owned(), wanted: Wanted::Lengths { depth: 0 } }
@@ -29,7 +31,7 @@ fn lengths_in_log_folder() -> Task {
     Task { path: LOG_FOLDER.into(), wanted: Wanted::Lengths { depth: DEEPEST } }
 }
 
-fn lengths(visit: &Visit, tasks: impl IntoIterator<Item = Task>) -> BTreeMap<PathBuf, Length> {
+fn lengths(visit: &Visit, tasks: impl IntoIterator<Item = Task>) -> Lengths {
     let length = |(path, finding)| if let Finding::Length(length) = finding { Some((path, length)) } else { None };
     visit.read(Vec::from_iter(tasks)).into_iter().filter_map(length).collect()
 }
@@ -43,8 +45,17 @@ impl LogFiles {
         }
     }
 
-    pub fn measure_all(&mut self, visit: &Visit) {
+    pub fn has_own(&self) -> bool {
+        !self.own.is_empty()
+    }
+
+    pub fn measure_all(&mut self, visit: &Visit) -> Lengths {
         self.lengths = lengths(visit, self.own.keys().map(|path| length_of(path)).chain([lengths_in_log_folder()]));
+        self.lengths.clone()
+    }
+
+    pub fn set_lengths(&mut self, lengths: Lengths) {
+        self.lengths = lengths;
     }
 
     pub fn measure_own(&mut self, visit: &Visit) {

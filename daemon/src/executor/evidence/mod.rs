@@ -24,6 +24,7 @@ use tokio::sync::oneshot;
 use tokio::time::{sleep, timeout};
 
 use self::inquiry::Inquiry;
+use self::log_files::Lengths;
 use self::watch::{Moment, Subject, Watch};
 use super::outcome::{CallOutcome, ocf_status};
 use super::service_files::ServiceFiles;
@@ -37,6 +38,8 @@ const TURN: (Duration, u32) = (Duration::from_millis(2), 500);
 /// When the processes of a long call are first looked at. The pauses then double.
 const FIRST_LOOK: Duration = Duration::from_millis(500);
 const LONGEST_PAUSE: Duration = Duration::from_secs(8);
+/// For how long other operations share a measurement of the folder of logs.
+const BURST: Duration = Duration::from_millis(500);
 
 /// Sends evidence to the other nodes.
 pub(crate) type Sharing = Box<dyn Fn(&Evidence) + Send + Sync>;
@@ -65,6 +68,8 @@ pub(super) struct Collector {
     sharing: Option<Sharing>,
     files: Arc<ServiceFiles>,
     dossiers: Mutex<HashMap<String, Arc<Dossier>>>,
+    /// The last measurement of the folder of logs, with its time.
+    log_folder: Mutex<Option<(SystemTime, Lengths)>>,
 }
 
 impl fmt::Debug for Collector {
@@ -76,6 +81,11 @@ impl fmt::Debug for Collector {
 impl Dossier {
     fn notes(&self) -> std::sync::MutexGuard<'_, Notes> {
         self.notes.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// The watch, if it is free and has no file to measure. Then no thread is needed.
+    fn without_logs(&self, subject: &Subject) -> Option<std::sync::MutexGuard<'_, Watch>> {
+        self.watch.try_lock().ok().filter(|watch| !watch.has_logs(subject))
     }
 
     /// Works on the watch in a thread, unless an earlier look still hangs. The receiver tells when that is done.
@@ -104,7 +114,7 @@ fn in_thread(work: impl FnOnce() + Send + 'static) {
 
 impl Collector {
     pub(super) fn new(node: String, sharing: Option<Sharing>, store: Arc<EvidenceStore>, files: Arc<ServiceFiles>) -> Self {
-        Self { node, store, sharing, files, dossiers: Mutex::default() }
+        Self { node, store, sharing, files, dossiers: Mutex::default(), log_folder: Mutex::default() }
     }
 
     fn dossier(&self, resource: &str) -> Arc<Dossier> {
@@ -125,10 +135,8 @@ impl Collector {
         let mut outcome = if call.action == "monitor" || call.agent.class == AgentClass::Stonith {
             work.await
         } else {
-            let (own, moment, visit) = (Arc::clone(&subject), Moment::now(), self.files.visit());
-            let ready = dossier.look(move |watch| watch.begin(&own, moment, &visit));
             // A stop waits for the end of all visits anyway.
-            if call.action != "stop" {
+            if let Some(ready) = self.begin(&dossier, &subject).filter(|_| call.action != "stop") {
                 drop(timeout(PATIENCE, ready).await);
             }
             tokio::select! {
@@ -151,6 +159,27 @@ impl Collector {
             note_success(call, &outcome, &dossier, subject, &self.files);
         }
         outcome
+    }
+
+    /// Notes how long the logs are before an operation. The receiver tells when that is done, if they have to be measured.
+    fn begin(self: &Arc<Self>, dossier: &Arc<Dossier>, subject: &Arc<Subject>) -> Option<oneshot::Receiver<()>> {
+        let moment = Moment::now();
+        // Operations come in bursts, which share a measurement. A resource must not get the lines of its own last operation.
+        if let Some(mut watch) = dossier.without_logs(subject)
+            && let Some((measured, lengths)) = &*self.log_folder.lock().unwrap_or_else(PoisonError::into_inner)
+            && measured.elapsed().is_ok_and(|age| age < BURST)
+            && watch.since.is_none_or(|since| since.time < *measured)
+        {
+            watch.begin(subject, moment);
+            watch.files.set_lengths(lengths.clone());
+            return None;
+        }
+        let (collector, subject, visit) = (Arc::clone(self), Arc::clone(subject), self.files.visit());
+        Some(dossier.look(move |watch| {
+            watch.begin(&subject, moment);
+            let lengths = watch.files.measure_all(&visit);
+            *collector.log_folder.lock().unwrap_or_else(PoisonError::into_inner) = Some((moment.time, lengths));
+        }))
     }
 
     /// Keeps what an agent on a remote node has said in a failed call.
@@ -182,6 +211,9 @@ impl Collector {
 
     /// These processes of a resource are watched for their exits.
     pub(super) fn note_processes(&self, resource: &str, processes: Vec<i32>) {
+        if processes.is_empty() {
+            return;
+        }
         let visit = self.files.visit();
         self.dossier(resource).look(move |watch| watch.add_processes(&processes, &visit));
     }
@@ -209,6 +241,10 @@ fn note_success(call: &AgentCall, outcome: &CallOutcome, dossier: &Arc<Dossier>,
     notes.is_failing = false;
     if outcome.exit_status != ocf_status::NOT_RUNNING && call.action != "stop" && call.agent.class != AgentClass::Stonith {
         notes.exit = None;
+        if let Some(mut watch) = dossier.without_logs(&subject) {
+            watch.since = Some(Moment::now());
+            return watch.files.set_lengths(Lengths::new());
+        }
         let (moment, visit) = (Moment::now(), files.visit());
         dossier.look(move |watch| watch.note_health(&subject, moment, &visit));
     }

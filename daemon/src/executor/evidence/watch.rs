@@ -79,12 +79,16 @@ pub(super) struct Watch {
 
 impl Watch {
     /// An operation begins that may start processes, which open logs that are unknown so far.
-    pub fn begin(&mut self, subject: &Subject, moment: Moment, visit: &Visit) {
+    pub fn begin(&mut self, subject: &Subject, moment: Moment) {
         self.since = Some(moment);
         self.files.add(subject.log_paths());
-        self.files.measure_all(visit);
         self.in_unit.clear();
         self.processes.retain(|&process| service_processes::exists(process));
+    }
+
+    /// Whether any log is known to be the resource's. Otherwise nothing has to be measured for it alone.
+    pub fn has_logs(&self, subject: &Subject) -> bool {
+        self.files.has_own() || subject.logs().next().is_some()
     }
 
     /// The resource was well at a moment.

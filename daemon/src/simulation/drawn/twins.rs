@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 use pengine::cib::ElementRef;
-use pengine::record::Entry;
+use pengine::record::{Entry, FAILED_FENCING};
 
 use super::life::{Life, NOTE, QUIET_MS, Wish};
 use crate::core::RemoteState;
@@ -72,7 +72,7 @@ impl Outcome {
 fn attributes(state: ElementRef<'_>) -> impl Iterator<Item = String> {
     state.descendants().filter(|element| element.name() == "nvpair").map(move |pair| {
         let name = pair.attr("name").unwrap();
-        let is_time = name.starts_with("last-failure-") || name == "#node-unfenced";
+        let is_time = name.starts_with("last-failure-") || matches!(name, "#node-unfenced" | FAILED_FENCING);
         format!("{} has {name}={}", state.attr("uname").unwrap(), if is_time { "a time" } else { pair.attr("value").unwrap() })
     })
 }
@@ -81,7 +81,7 @@ fn attributes(state: ElementRef<'_>) -> impl Iterator<Item = String> {
 #[derive(Debug, Clone, Copy)]
 enum Pause {
     None,
-    /// They drop their transition, and decide nothing. With a seed, all work takes random times from then on.
+    /// They drop their transition, and decide nothing. With a seed, that begins a moment later, and work may take random times.
     Wait(Option<u64>),
     Crash,
 }
@@ -101,7 +101,9 @@ impl Twins {
         match pause {
             Pause::None => {}
             Pause::Wait(seed) => {
-                if seed.is_some() {
+                // Commands that are on their way still arrive after a crash.
+                world.run_for(seed.map_or(0, |seed| seed % 4));
+                if seed >= Some(4) {
                     world.chance = Box::new(Random::new(seed));
                 }
                 world.interrupt_cluster(PAUSE_MS);
@@ -180,7 +182,7 @@ fn live(seed: u64) {
         return count(&DELAYED);
     }
     // For example, the instance that sets its score first is promoted.
-    let is_race = (0..TIMINGS).filter_map(|timing| twins.live(Pause::Wait(Some(timing))).0).any(|twin| equals(&twin));
+    let is_race = (1..=TIMINGS).filter_map(|timing| twins.live(Pause::Wait(Some(timing))).0).any(|twin| equals(&twin));
     let differences = crashed.map(|crashed| crashed.differences_from(&delayed));
     assert!(is_race, "NODE-51: in life {seed}, a crash on {:?} leads to {differences:?}", twins.victims);
     count(&RACING);
