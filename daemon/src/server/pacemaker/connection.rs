@@ -1,6 +1,7 @@
 //! One connection to one of Pacemaker's sockets: answers requests in their order, and tells of changes of the CIB.
 
 use std::io;
+use std::os::fd::{AsFd as _, OwnedFd};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -112,7 +113,7 @@ pub(super) async fn serve(
         let next_look = connection.watch.as_ref().map(|(_, at)| *at);
         tokio::select! {
             biased;
-            datagram = connection.channel.receive() => connection.take(&datagram?).await?,
+            datagram = connection.channel.receive() => connection.take(&datagram?, &stream).await?,
             _ = stream.read(&mut rest) => break,
             // By itself, sbd would ask again only after half of the watchdog's timeout.
             Some(()) = async { link.outdated(told?).await; Some(()) } => {
@@ -123,14 +124,14 @@ pub(super) async fn serve(
         }
     }
     while let Some(datagram) = connection.channel.left_behind()? {
-        connection.take(&datagram).await?;
+        connection.take(&datagram, &stream).await?;
     }
     Ok(())
 }
 
 impl Connection {
     /// An error ends the connection, so that the client fails instead of waiting.
-    async fn take(&mut self, datagram: &[u8]) -> io::Result<()> {
+    async fn take(&mut self, datagram: &[u8], stream: &UnixStream) -> io::Result<()> {
         let Some(message) = self.inbox.take(datagram).map_err(|error| self.failure(error))? else { return Ok(()) };
         let id = message.id;
         self.form = message.form;
@@ -147,7 +148,8 @@ impl Connection {
         }
         if let Some(event) = request.event_after_crash() {
             let datagrams = self.form.datagrams(id, flag::EVENT, &event, self.channel.largest());
-            self.prepare_farewell(datagrams.map_err(|error| self.too_large(error))?.first().map(Vec::as_slice))?;
+            let datagram = datagrams.map_err(|error| self.too_large(error))?.concat();
+            self.prepare_farewell(Some((&datagram, stream.as_fd().try_clone_to_owned()?)))?;
         }
         self.deliver(id, request.advance_notice()).await?;
         let failure = request.failure();
@@ -202,14 +204,14 @@ impl Connection {
     }
 
     /// A client that stays connected must learn of a crash, or it would never connect to the next daemon (IPC-5).
-    fn prepare_farewell(&mut self, last_event: Option<&[u8]>) -> io::Result<()> {
+    fn prepare_farewell(&mut self, last_event: Option<(&[u8], OwnedFd)>) -> io::Result<()> {
         let Some(program) = self.shared.program.as_ref().filter(|_| self.caller.is_privileged) else { return Ok(()) };
         self.channel.prepare_farewell(|| {
             let mut command = Command::new(program);
             // With the daemon's name, it would be killed together with the daemon.
             command.arg0("pengine-farewell").arg(FAREWELL_ARGUMENT);
-            if let Some(event) = last_event {
-                ipc::set_last_event(&mut command, event);
+            if let Some((event, stream)) = last_event {
+                ipc::set_last_event(&mut command, event, stream);
             }
             command
         })
