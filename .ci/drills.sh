@@ -64,7 +64,7 @@ step_drills() {
   $can_drill || return 0
   local names slow='bundle-galera|remote-(many|reconnect-interval|hangs|power-loss|maintenance)'
   mapfile -t names < <(drills_of_upgrades --files-without-match | grep --invert-match --line-regexp --extended-regexp "$slow")
-  start_drills check "${names[@]}"
+  start_drills check "${names[@]}" --nuisance 1 --one-in 8
 }
 
 step_upgrades() {

@@ -10,6 +10,7 @@ import json
 
 SECONDS = 45
 NOT_UNDER_PACEMAKER = "it uses commands of pengine"
+CANNOT_BEAR = {"crash": "the drill expects a history without other events"}
 CONFIG = """
 node 1: n1
 node 2: n2

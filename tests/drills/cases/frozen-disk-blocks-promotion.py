@@ -10,6 +10,7 @@ Rules: NODE-60.
 NEEDS = ["gcc"]
 NODES = 2
 SECONDS = 80
+CANNOT_BEAR = {"slow-sync": "the drill replaces fsync itself"}
 CONFIG = """
 node 1: n1
 node 2: n2

@@ -10,6 +10,7 @@ NEEDS = ["/usr/sbin/crmadmin"]
 TOKEN = 8
 SECONDS = 45
 AGENTS = {"Note": '#!/bin/sh\necho "$CRM_alert_incident_id $CRM_alert_desc" >>/srv/told\n'}
+CANNOT_BEAR = {"crash": "the drill needs the coordinator to stay the same"}
 CONFIG = """
 node 1: n1
 node 2: n2

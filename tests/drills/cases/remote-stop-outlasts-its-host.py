@@ -9,6 +9,7 @@ Rules: REMOTE-30, NODE-54.
 NOT_UNDER_PACEMAKER = "Pacemaker fences a node whose controller has ended"
 REMOTES = 1
 SECONDS = 50
+CANNOT_BEAR = {"crash": "it would be the third one, which gets a node fenced"}
 CONFIG = """
 node 1: n1
 node 2: n2

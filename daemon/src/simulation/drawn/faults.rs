@@ -80,7 +80,7 @@ fn check_knowledge(world: &mut World) {
         let mut unknown: BTreeSet<&str> = world.machine(node).services.keys().map(|service| base_name(service)).collect();
         for entry in Entry::all_below(state).filter(|_| online.contains(&node)) {
             let service = entry.element().parent().unwrap().id().unwrap();
-            if !entry.is_successful("stop") && !(entry.is_probe() && entry.exit_status() == 7) {
+            if !(entry.is_successful("stop") || entry.is_probe() && entry.exit_status() == 7) {
                 unknown.remove(base_name(service));
             }
             let mut recent = world.all_calls.iter().rev().take_while(|call| call.began_ms + QUIET_MS > world.now);

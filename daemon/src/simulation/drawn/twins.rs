@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 use pengine::cib::ElementRef;
-use pengine::record::{Entry, FAILED_FENCING};
+use pengine::record::{Entry, FAILED_FENCING, has_healed_failure};
 
 use super::life::{Life, NOTE, QUIET_MS, Wish};
 use crate::core::RemoteState;
@@ -151,6 +151,10 @@ fn candidates(world: &World) -> (Vec<u32>, bool) {
     let entries = world.nodes().flat_map(|node| Entry::all_below(world.document(node).root()));
     let mut places = entries.filter(Entry::is_pending).map(|entry| (entry.element().attr("on_node"), entry.key()));
     let is_busy = places.any(|(node, key)| node == Some(&name(REMOTE)) || key.starts_with(&name(REMOTE)));
+    // Its monitors are planned anew, which the scheduler doesn't do for an instance that stays failed.
+    let mut states = world.document(1).section("status").unwrap().children();
+    let mut histories = states.find(|state| state.id() == Some(&name(REMOTE))).into_iter().flat_map(ElementRef::descendants);
+    let is_busy = is_busy || histories.any(|history| Entry::last_failure_in(history).is_some() && !has_healed_failure(history));
     let is_host = |node: u32| remotes.iter().any(|remote| remote.host() == Some(&name(node)));
     let is_connected = !world.site.has_remotes || (!remotes.is_empty() && remotes.iter().all(|remote| remote.host().is_some()));
     (world.nodes().filter(|&node| !is_busy || !is_host(node)).collect(), is_connected && !is_busy)
