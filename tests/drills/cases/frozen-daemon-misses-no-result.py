@@ -3,7 +3,7 @@
 Situation: the daemon of a single node stands still, as under a debugger or in heavy swapping. The stop of web ends
 meanwhile. When the daemon goes on, the timeout of the stop is over.
 Right result: the stop counts as a success, and the history lists it as one.
-Rules: NODE-54 (a keeper records the result of each operation).
+Rules: NODE-54 (the runner records the result of each operation).
 """
 
 NOT_UNDER_PACEMAKER = "it uses commands of pengine"

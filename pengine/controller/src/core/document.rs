@@ -138,7 +138,7 @@ impl Document {
         Ok(Self::of(Cib::parse(text)?))
     }
 
-    /// The same with an empty configuration.
+    /// A document with these node states and an empty configuration.
     pub(super) fn of_states(states: &[String]) -> Result<Self, CibError> {
         let empty = r#"<cib validate-with="pacemaker-4.0"><configuration><crm_config/><nodes/><resources/><constraints/></configuration></cib>"#;
         Self::assemble(empty, states)

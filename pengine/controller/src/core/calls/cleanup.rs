@@ -46,7 +46,7 @@ pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Op
     changes
 }
 
-/// Whether a node is lost, and the cluster doesn't merely wait for its daemon.
+/// Whether a node is lost. One whose daemon is only restarting does not count.
 fn is_gone(context: &Context, node: &str) -> bool {
     is_lost(context, node) && !paused_nodes(context).iter().any(|paused| paused.eq_ignore_ascii_case(node))
 }
