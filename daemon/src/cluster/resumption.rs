@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use super::{ClusterNode, NodeId};
-use crate::core::{Continuation, NodeMemo, OlderMemo, StartState, Tickets};
+use crate::core::{Continuation, NodeMemo, OlderMemo, Progress, StartState, Tickets};
 use crate::node::{KnownTickets, Memo, MemoEntry};
 
 /// What a daemon has from the memo of a crashed one, and tells before each term.
@@ -100,7 +100,9 @@ impl ClusterNode {
             known.iter_mut().for_each(|known| known.tickets.take_revocations_of(tickets));
             known
         };
-        self.memo.note_cluster(known, self.details.start_state.is_some(), self.requests.accepted());
+        let term = self.replica.last_term().map_or(0, |last| last.term.number);
+        let progress = Progress { term, position: self.replica.position().unwrap_or(0) };
+        self.memo.note_cluster(progress, known, self.details.start_state.is_some(), self.requests.accepted());
         self.memo.take(wants_snapshot, self.replica.document(), self.replica.shared(), self.worker.own_mut())
     }
 }

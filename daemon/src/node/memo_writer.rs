@@ -1,7 +1,7 @@
 //! Keeps the memo up to date. An event adds only what it has changed about this node.
 
 use super::memo::{AcceptedUpdate, KnownTickets, Memo, MemoEntry};
-use crate::core::{Document, NodeMemo, NodeNote, Now, OlderMemo, Settings, SharedChange, SharedState, StateChange};
+use crate::core::{Document, NodeMemo, NodeNote, Now, OlderMemo, Progress, Settings, SharedChange, SharedState, StateChange};
 use crate::worker::{Worker, WorkerEffect};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -20,6 +20,7 @@ pub(crate) struct MemoWriter {
     memo: Memo,
     stage: Stage,
     notes: Vec<NodeNote>,
+    progress: Progress,
     has_other_updates: bool,
     needs_snapshot: bool,
 }
@@ -28,7 +29,14 @@ impl MemoWriter {
     pub(crate) fn new(settings: &Settings) -> Self {
         let Settings { node: name, node_id, has_cluster, run_id: series, .. } = settings.clone();
         let memo = Memo { name, id: Some(node_id), has_cluster, series, ..Memo::default() };
-        Self { memo, stage: Stage::Starting, notes: Vec::new(), has_other_updates: false, needs_snapshot: false }
+        Self {
+            memo,
+            stage: Stage::Starting,
+            notes: Vec::new(),
+            progress: Progress::default(),
+            has_other_updates: false,
+            needs_snapshot: false,
+        }
     }
 
     /// Goes on with the memo of a crashed daemon, and lets a new worker continue its operations.
@@ -92,10 +100,15 @@ impl MemoWriter {
     /// Notes what only a node of a cluster has.
     pub(crate) fn note_cluster(
         &mut self,
+        progress: Progress,
         tickets: Option<KnownTickets>,
         is_start_state_due: bool,
         accepted: Vec<AcceptedUpdate>,
     ) {
+        self.progress = progress;
+        if !self.notes.is_empty() {
+            self.notes.push(NodeNote::Progress(progress));
+        }
         self.needs_snapshot |= (&tickets, is_start_state_due) != (&self.memo.tickets, self.memo.is_start_state_due);
         self.has_other_updates |= accepted != self.memo.accepted;
         (self.memo.tickets, self.memo.is_start_state_due, self.memo.accepted) = (tickets, is_start_state_due, accepted);
@@ -125,7 +138,7 @@ impl MemoWriter {
             Stage::Starting | Stage::Over => return None,
             Stage::Inheriting if is_whole => self.memo.clone(),
             Stage::Member if is_whole => {
-                Memo { state: NodeMemo::of(&self.memo.name, document, shared, worker.memo()), ..self.memo.clone() }
+                Memo { state: NodeMemo::of(&self.memo.name, document, shared, worker.memo(), self.progress), ..self.memo.clone() }
             }
             Stage::Inheriting | Stage::Member => {
                 let notes: Vec<NodeNote> = work.into_iter().map(NodeNote::Work).chain(notes).collect();

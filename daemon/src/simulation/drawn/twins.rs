@@ -91,6 +91,8 @@ struct Twins {
     victims: Vec<u32>,
     /// What another node is asked for in the middle of the pause.
     wish: Option<(u32, Wish)>,
+    /// The daemons that crash after the wish, before the first one is back.
+    later_victims: Vec<u32>,
 }
 
 impl Twins {
@@ -106,7 +108,7 @@ impl Twins {
                 if seed >= Some(4) {
                     world.chance = Box::new(Random::new(seed));
                 }
-                world.interrupt_cluster(PAUSE_MS);
+                world.interrupt_cluster(PAUSE_MS + if self.later_victims.is_empty() { 0 } else { PAUSE_MS * 3 / 4 });
             }
             Pause::Crash => {
                 world.compares_documents = true;
@@ -116,6 +118,10 @@ impl Twins {
         world.run_for(PAUSE_MS / 2);
         if let Some((node, wish)) = self.wish.clone() {
             world.send_wish(node, wish);
+        }
+        if matches!(pause, Pause::Crash) && !self.later_victims.is_empty() {
+            world.run_for(PAUSE_MS / 4);
+            self.later_victims.iter().for_each(|&node| world.crash_daemon(node));
         }
         (world.come_to_rest().then(|| Outcome::of(&mut world)), world)
     }
@@ -172,7 +178,9 @@ fn live(seed: u64) {
     let victims = if all_may_crash && life.chance.u8(..5) == 0 { life.world.nodes().collect() } else { vec![victim] };
     // At other moments a wish would race with messages that the crash loses.
     let wish = (is_wait && victims.len() == 1).then(|| (victim % life.world.site.nodes + 1, life.wish_about(victim)));
-    let twins = Twins { world: life.world, victims, wish };
+    let all_follow = all_may_crash && matches!(wish, Some((_, Wish::Tool(_)))) && life.chance.bool();
+    let later_victims = life.world.nodes().filter(|&node| all_follow && node != victim).collect();
+    let twins = Twins { world: life.world, victims, wish, later_victims };
 
     // A test that fails prints the traces of the worlds that still exist.
     let (Some(undisturbed), _world) = twins.live(Pause::None) else { return count(&EXCUSED) };

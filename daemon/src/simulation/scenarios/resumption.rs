@@ -1,6 +1,6 @@
 //! What is under way when a daemon crashes, and what only that daemon knows (NODE-51, NODE-54).
 
-use pengine_control::{Dampening, Lifetime, NodeChange, ResourceChange};
+use pengine_control::{AgentRequest, Dampening, Lifetime, NodeChange, ResourceChange};
 
 use super::POWER;
 use crate::core::StartState;
@@ -167,4 +167,35 @@ fn the_start_state_is_not_set_again_after_a_crash() {
     world.boot(2);
     world.run_for(20_000);
     assert!(world.permanent_attribute(2, "standby").is_some());
+}
+
+#[test]
+fn changes_during_a_pause_outlast_a_crash_of_the_other_daemons() {
+    let set = |world: &mut World, through: u32, name: &str, value: Option<&str>| {
+        let (private, name, value) = (name == "private", name.to_owned(), value.map(str::to_owned));
+        let (node, lifetime) = (Some("n2".to_owned()), Lifetime::Reboot);
+        world.tool(through, AgentRequest::SetAttribute { name, value, node, lifetime, private, dampening: None });
+    };
+    let names = ["changed", "private", "removed", "set-again", "fail-count-vm#monitor_10000"];
+    for (nodes, return_ms) in [2, 3].into_iter().flat_map(|nodes| [100, 1_000, 3_000].map(|return_ms| (nodes, return_ms))) {
+        let mut world = Site::of(nodes).running(&format!("{POWER}{}", GUEST.replace("n1", "n2")));
+        world.crash_service(2, "vm");
+        names[..4].iter().for_each(|name| set(&mut world, 2, name, Some("old")));
+        world.run_for(30_000);
+        assert_eq!(world.query(1, 2, names[4]).as_deref(), Some("1"));
+
+        world.kill_daemon(2);
+        world.run_for(500);
+        names[..4].iter().for_each(|&name| set(&mut world, 1, name, (name != "removed").then_some("new")));
+        world.change(1, resource_change("vm", ResourceChange::Cleanup { node: None }));
+        world.nodes().for_each(|node| world.crash_daemon(node));
+        world.machine_mut(2).restarts_at = Some(world.now + return_ms);
+        world.run_for(return_ms + 300);
+        set(&mut world, 2, "set-again", Some("newest"));
+        world.run_for(60_000);
+
+        let values = names.map(|name| world.query(1, 2, name).unwrap_or_default());
+        assert_eq!(values, ["new", "new", "", "newest", ""], "{nodes} nodes, and n2 returns after {return_ms} ms");
+        assert_eq!((world.active("vm"), world.fenced()), (vec![2], vec![]));
+    }
 }

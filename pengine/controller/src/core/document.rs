@@ -22,7 +22,7 @@ use super::{Attributes, Author, Member, StateChange};
 use crate::verdict::{VERSION, version_of};
 
 /// The prefixes of attributes that count failures and keep their times.
-const FAILURES: [&str; 2] = ["fail-count-", "last-failure-"];
+pub(super) const FAILURES: [&str; 2] = ["fail-count-", "last-failure-"];
 /// Changes in place only ever add text, so the document is copied from time to time. That happens after so many changes, and one
 /// more for each element. So the cost for each change doesn't grow with the document.
 const MIN_UPDATES: usize = 5_000;

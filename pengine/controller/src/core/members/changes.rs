@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
+use super::missed_changes::repeat_missed_changes;
 use super::restarts::{end_pauses_of_lost_nodes, lose_member, review_waits};
 use crate::core::configurator::ConfiguratorInput;
 use crate::core::context::Context;
@@ -45,6 +46,7 @@ pub(in crate::core) fn follow_membership(context: &mut Context) {
     }
     let coordinator = context.settings.node_id.clone();
     change_membership(context, StateChange::Members { membership: context.members.online().clone(), coordinator });
+    repeat_missed_changes(context);
     review_waits(context);
     let has_quorum = context.members.online().quorum;
     context.members.without_quorum_since.take_if(|_| has_quorum);

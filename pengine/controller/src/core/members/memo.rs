@@ -5,11 +5,13 @@
 use std::collections::BTreeMap;
 
 use pengine::CibError;
-use pengine::cib::{ElementRef, write_xml};
+use pengine::cib::{ElementRef, write_attribute, write_xml};
 use serde::{Deserialize, Serialize};
 
 use super::work_memo::{WorkMemo, WorkNote};
-use crate::core::status_change::{StatusChange, ends_stopped, histories_in, node_state};
+use crate::core::attributes::transient_attributes;
+use crate::core::shared::{AttributeCopy, Progress};
+use crate::core::status_change::{StatusChange, ends_stopped, histories_in, node_state, node_states};
 use crate::core::{AgentClass, Document, RemoteState, SharedChange, SharedState, StateChange};
 
 /// What a daemon knows about its node.
@@ -18,6 +20,11 @@ use crate::core::{AgentClass, Document, RemoteState, SharedChange, SharedState, 
 pub struct NodeMemo {
     /// The sections of the status for the node and for remote nodes, as text by their names.
     pub(super) states: BTreeMap<String, String>,
+    /// Until the replay: the sections of the other cluster nodes, without their histories.
+    others: Vec<String>,
+    /// After the replay: the attributes of all nodes whose daemons could continue.
+    copies: BTreeMap<String, AttributeCopy>,
+    progress: Progress,
     pub(super) shared: SharedState,
     pub work: WorkMemo,
     /// The node was without a daemon for so long that people may have started services by hand.
@@ -30,15 +37,16 @@ pub enum NodeNote {
     State(StateChange),
     Shared(SharedChange),
     Work(WorkNote),
+    Progress(Progress),
 }
 
 impl NodeNote {
-    /// None if a change concerns only another cluster node, as most do.
+    /// None if a change concerns only the history of another cluster node, as most do.
     #[must_use]
     pub fn of_state(change: &StateChange, own: &str, document: &Document) -> Option<Self> {
         let node = match change {
-            StateChange::Result(recorded) => &recorded.operation.node,
-            StateChange::Attribute { node, .. } | StateChange::RecurringCancelled { node, .. } => node,
+            StateChange::Result(recorded) if !recorded.operation.is_failure(&recorded.result) => &recorded.operation.node,
+            StateChange::RecurringCancelled { node, .. } => node,
             _ => own,
         };
         is_noted(node, own, document).then(|| Self::State(change.clone()))
@@ -63,8 +71,12 @@ fn is_noted(node: &str, own: &str, document: &Document) -> bool {
 impl NodeMemo {
     /// Takes a snapshot.
     #[must_use]
-    pub fn of(node: &str, document: &Document, shared: &SharedState, work: WorkMemo) -> Self {
-        Self { states: states_of(node, document, |_| true), shared: shared.clone(), work, is_old: false }
+    pub fn of(node: &str, document: &Document, shared: &SharedState, work: WorkMemo, progress: Progress) -> Self {
+        let states = states_of(node, document, |_| true);
+        let others =
+            node_states(document.cib()).filter(|state| state.attr("uname").is_some_and(|name| !states.contains_key(name)));
+        let others = others.map(without_history).collect();
+        Self { states, others, progress, shared: shared.clone(), work, ..Self::default() }
     }
 
     /// Makes the changes since the snapshot, and drops the remote nodes that other nodes were connected to.
@@ -73,7 +85,7 @@ impl NodeMemo {
     ///
     /// The snapshot is damaged.
     pub fn replay(&mut self, node: &str, notes: impl IntoIterator<Item = NodeNote>) -> Result<(), CibError> {
-        let mut document = self.document()?;
+        let mut document = Document::of_states(&self.states.values().cloned().chain(self.others.drain(..)).collect::<Vec<_>>())?;
         for note in notes {
             match note {
                 NodeNote::State(change) => {
@@ -86,10 +98,24 @@ impl NodeMemo {
                 }
                 NodeNote::Shared(change) => self.shared.apply(&change, &mut document),
                 NodeNote::Work(note) => self.work.apply(note),
+                NodeNote::Progress(progress) => self.progress = progress,
             }
+        }
+        for name in node_states(document.cib()).filter_map(|state| state.attr("uname")) {
+            self.copies.extend(self.copy_of(name, &document).map(|copy| (name.to_owned(), copy)));
         }
         self.states = states_of(node, &document, |remote| remote.host() == Some(node));
         Ok(())
+    }
+
+    fn copy_of(&self, node: &str, document: &Document) -> Option<AttributeCopy> {
+        let owner = RemoteState::of(document.cib(), node).map_or(Some(node), RemoteState::host)?;
+        let visible = transient_attributes(document.cib(), node).map(|(name, value)| (name, Some(value)));
+        let hidden =
+            self.shared.attributes.iter().filter_map(|(name, known)| Some((name.as_str(), known.hidden.get(node)?.as_deref())));
+        let newest: BTreeMap<&str, Option<&str>> = visible.chain(hidden).collect();
+        let values = newest.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?.to_owned()))).collect();
+        Some(AttributeCopy { series: self.shared.reports.get(owner)?.series.clone(), progress: self.progress, values })
     }
 
     /// A document with the states, and without a configuration.
@@ -123,6 +149,13 @@ impl NodeMemo {
         if shared.fencing.daemon(node).is_some() {
             return;
         }
+        for (name, copy) in self.copies.iter().filter(|(name, _)| self.states.contains_key(*name)) {
+            shared.copies.note_use(name, copy);
+        }
+        // In a cluster that has gone on for long, agents may have confirmed the values that it has.
+        if !(self.is_old && shared.has_decided()) {
+            self.copies.iter().chain(self.shared.copies.offers()).for_each(|(name, copy)| shared.copies.offer(name, copy));
+        }
         for remote in self.states.keys().filter(|name| *name != node) {
             shared.attributes.add_values_of(remote, &self.shared.attributes);
             shared.remotes.add_instances_on(remote, &self.shared.remotes);
@@ -142,4 +175,12 @@ impl NodeMemo {
 fn states_of(node: &str, document: &Document, is_wanted: impl Fn(&RemoteState<'_>) -> bool) -> BTreeMap<String, String> {
     let names = RemoteState::all(document.cib()).filter(is_wanted).map(RemoteState::name).chain([node]);
     names.filter_map(|name| Some((name.to_owned(), write_xml(node_state(document.cib(), name)?)))).collect()
+}
+
+fn without_history(state: ElementRef<'_>) -> String {
+    let mut text = "<node_state".to_owned();
+    // Writing to a string can't fail.
+    let _ = state.attributes().try_for_each(|(name, value)| write_attribute(&mut text, name, value));
+    let attributes: String = state.children_named("transient_attributes").map(write_xml).collect();
+    format!("{text}>{attributes}</node_state>")
 }

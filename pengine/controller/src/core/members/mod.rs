@@ -3,6 +3,7 @@
 pub(super) mod changes;
 pub(super) mod continuation;
 pub(super) mod memo;
+mod missed_changes;
 pub(super) mod older_nodes;
 pub(super) mod restarts;
 pub(super) mod work_memo;

@@ -70,6 +70,8 @@ impl NodeAttributes {
         for (name, their) in &theirs.0 {
             let without_values = || Attribute { hidden: BTreeMap::new(), release: None, ..their.clone() };
             let ours = self.0.entry(name.clone()).or_insert_with(without_values);
+            let further: Vec<String> = their.update_keys.iter().filter(|key| !ours.update_keys.contains(key)).cloned().collect();
+            ours.update_keys.splice(..0, further);
             if let Some(value) = their.hidden.get(node).filter(|_| ours.is_private == their.is_private) {
                 ours.hidden.entry(node.to_owned()).or_insert_with(|| value.clone());
                 ours.release = ours.release.take().or_else(|| their.release.clone());

@@ -3,6 +3,7 @@
 //! Only the coordinator changes it, by a [`SharedChange`]. All nodes receive that together with the commands and changes that
 //! belong to it, or none of them.
 
+mod attribute_copies;
 mod attributes;
 mod deadline;
 mod fencing;
@@ -14,6 +15,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+pub use attribute_copies::Progress;
+pub(crate) use attribute_copies::{AttributeCopies, AttributeCopy};
 pub use attributes::{Attribute, NodeAttributes};
 pub use deadline::Deadline;
 pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
@@ -48,6 +51,8 @@ pub struct SharedState {
     /// count the reports as they see them handled; the core only looks at the names.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub reports: BTreeMap<String, ReportCount>,
+    #[serde(skip_serializing_if = "AttributeCopies::is_empty")]
+    pub(crate) copies: AttributeCopies,
     #[serde(skip_serializing_if = "SharedRemotes::is_empty")]
     pub(crate) remotes: SharedRemotes,
     /// The only daemon has met no other one since its start, and its node was not the last to run.
@@ -115,6 +120,10 @@ pub enum SharedChange {
         node: String,
         restart: DaemonRestart,
     },
+    /// A node has got the attributes of a newer memo. No copy is offered while a node before version 0.1.3 is online.
+    CopyAccepted {
+        node: String,
+    },
     /// Only nodes that run remote nodes can read this one.
     Remotes(RemotesChange),
     /// A change of the document.
@@ -129,8 +138,10 @@ impl SharedState {
             SharedChange::Attribute { name, attribute } => self.attributes.set(name, attribute.clone()),
             SharedChange::AttributesDropped { node } => {
                 self.attributes.drop_node(node);
+                self.copies.drop_node(node);
                 self.reports.remove(node);
             }
+            SharedChange::CopyAccepted { node } => self.copies.accept_offer(node),
             SharedChange::Notifications(change) => self.notifications.apply(change),
             SharedChange::Fencing(change) => self.fencing.apply(change),
             SharedChange::Migration { resource, migration } => {
@@ -179,6 +190,7 @@ impl SharedState {
     /// Lets no daemon continue, because an older node has joined. One that is awaited gets its attributes back from its memo.
     pub fn forget_pauses(&mut self) {
         self.remotes.reconnections.clear();
+        self.copies = AttributeCopies::default();
         for node in std::mem::take(&mut self.reports).keys() {
             if let Some(DaemonRestart { stage: RestartStage::Awaited { boot, .. }, .. }) = self.restarts.get_mut(node) {
                 *boot = None;
