@@ -167,9 +167,11 @@ pub fn changes_resource(action: &str, interval_ms: u32) -> bool {
     interval_ms == 0 && !matches!(action, "monitor" | "status" | "notify")
 }
 
+pub(super) const START_DELAY: &str = "CRM_meta_start_delay";
+
 /// How long to wait before the first run of an operation, in milliseconds (CIB-131).
 pub(super) fn start_delay_ms(parameters: &BTreeMap<String, String>) -> u64 {
-    parameters.get("CRM_meta_start_delay").and_then(|text| text.parse().ok()).unwrap_or(0)
+    parameters.get(START_DELAY).and_then(|text| text.parse().ok()).unwrap_or(0)
 }
 
 /// How a call ended.

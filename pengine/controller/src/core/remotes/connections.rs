@@ -7,6 +7,7 @@ use pengine_control::Happening;
 
 use super::channel::{ChannelEnd, Greeting};
 use super::paused_guests::set_paused;
+use super::reconnection::{interrupted_monitors, track_monitor};
 use super::state::RemoteChange;
 use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_transient_attribute};
 use crate::core::configurator::{ConfigurationChange, ConfiguratorInput, PendingChange};
@@ -96,6 +97,7 @@ pub(in crate::core) fn follow_result(context: &mut Context, operation: &Operatio
         if operation.action == "stop" && result.is_success() {
             super::end_unmanaged_guest(context, &operation.resource, &operation.node);
         }
+        track_monitor(context, operation, result);
         return track_instance(context, operation, result);
     }
     let node = &operation.resource;
@@ -193,6 +195,9 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     let (stopping, others): (Vec<_>, Vec<_>) = dropped.partition(|&history| has_pending_stop(history));
     let [stopping, names]: [Vec<String>; 2] =
         [stopping, others].map(|histories| histories.into_iter().filter_map(ElementRef::id).map(str::to_owned).collect());
+    let monitors =
+        interrupted_monitors(context, node).into_iter().filter(|monitor| continues && !names.contains(&monitor.resource));
+    let monitors: Vec<Operation> = monitors.collect();
     set_host(context, operation, greeting.as_ref());
     set_paused(context, node, None);
     if was_up && has_restarted {
@@ -208,6 +213,9 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
         context.change_state(StateChange::HistoriesRemoved { node: node.clone(), names });
     }
     cancel_monitors(context, node);
+    for monitor in monitors {
+        context.command(operation.node.clone(), Work::Operation(Box::new(monitor)), Some(Purpose::Earlier));
+    }
     if context.shared.remotes.instances_on(node).next().is_some() {
         context.share(SharedChange::Remotes(RemotesChange::Probing { node: node.clone(), is_on: true }));
     }

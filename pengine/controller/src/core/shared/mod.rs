@@ -190,6 +190,7 @@ impl SharedState {
     /// Lets no daemon continue, because an older node has joined. One that is awaited gets its attributes back from its memo.
     pub fn forget_pauses(&mut self) {
         self.remotes.reconnections.clear();
+        self.remotes.monitors.clear();
         self.copies = AttributeCopies::default();
         for node in std::mem::take(&mut self.reports).keys() {
             if let Some(DaemonRestart { stage: RestartStage::Awaited { boot, .. }, .. }) = self.restarts.get_mut(node) {

@@ -14,6 +14,9 @@ pub struct SharedRemotes {
     instances: BTreeMap<String, BTreeMap<String, StartedInstance>>,
     /// The nodes that were connected again while they had such instances, and whose probes have not ended.
     probing: BTreeSet<String>,
+    /// The monitors that have succeeded, by node and [`Operation::key`]. Some may have been cancelled, which the history shows.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) monitors: BTreeMap<String, BTreeMap<String, Operation>>,
     /// The probes with which hosts are to connect again after a crash of their daemons.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) reconnections: Vec<Operation>,
@@ -34,6 +37,8 @@ pub enum RemotesChange {
     },
     /// The reconnections have begun. Nodes before version 0.1.3 can't read this.
     Reconnecting,
+    /// A monitor has succeeded. They can't read this either.
+    Monitor(Box<Operation>),
     /// Nothing runs on a node any more.
     Forgotten {
         node: String,
@@ -53,10 +58,13 @@ impl SharedRemotes {
         self.instances.get(node)?.get(resource)
     }
 
-    /// Takes the instances on a node from the other side, unless some are known.
+    /// Takes the instances and monitors on a node from the other side, unless some are known.
     pub(crate) fn add_instances_on(&mut self, node: &str, theirs: &Self) {
         if let Some(instances) = theirs.instances.get(node) {
             self.instances.entry(node.to_owned()).or_insert_with(|| instances.clone());
+        }
+        if let Some(monitors) = theirs.monitors.get(node) {
+            self.monitors.entry(node.to_owned()).or_insert_with(|| monitors.clone());
         }
     }
 
@@ -70,12 +78,19 @@ impl SharedRemotes {
                 let instances = self.instances.entry(node.clone()).or_default();
                 instances.remove(resource);
                 instances.extend(instance.clone().map(|instance| (resource.clone(), instance)));
+                if let Some(monitors) = self.monitors.get_mut(node).filter(|_| instance.is_none()) {
+                    monitors.retain(|_, monitor| monitor.resource != *resource);
+                }
+            }
+            RemotesChange::Monitor(monitor) => {
+                self.monitors.entry(monitor.node.clone()).or_default().insert(monitor.key(), (**monitor).clone());
             }
             RemotesChange::Probing { node, is_on: true } => drop(self.probing.insert(node.clone())),
             RemotesChange::Probing { node, is_on: false } => drop(self.probing.remove(node)),
             RemotesChange::Reconnecting => self.reconnections.clear(),
             RemotesChange::Forgotten { node } => {
                 self.instances.remove(node);
+                self.monitors.remove(node);
                 self.probing.remove(node);
             }
         }
