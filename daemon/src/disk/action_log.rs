@@ -24,6 +24,8 @@ const MOST_WAITING: usize = 4096;
 const MOST_UNWRITTEN: usize = 10_000;
 /// Entries are synced after this time. Syncing each one would hold up the disk during a recovery, and the other nodes have them, too.
 const SYNC_DELAY: Duration = Duration::from_secs(1);
+/// How long the later entries of a burst wait for each other. Waking the thread for each costs more than writing it.
+const GATHERING: Duration = Duration::from_millis(20);
 
 /// Writes in a thread beside the event loop.
 #[derive(Debug)]
@@ -80,12 +82,19 @@ fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<
     check_room(folder)?;
     let mut file = open_newest(folder)?;
     loop {
-        // The line break comes first, because a power loss may have cut the last line.
-        let lines = unwritten.iter().map(|entry| Ok(format!("\n{}", serde_json::to_string(entry)?)));
-        file.write_all(lines.collect::<io::Result<String>>()?.as_bytes())?;
+        let mut lines = Vec::new();
+        for entry in &*unwritten {
+            // The line break comes first, because a power loss may have cut the last line.
+            lines.push(b'\n');
+            serde_json::to_writer(&mut lines, entry)?;
+        }
+        file.write_all(&lines)?;
         unwritten.clear();
         match end.checked_duration_since(Instant::now()).map(|left| waiting.recv_timeout(left)) {
-            Some(Ok(next)) => *unwritten = next,
+            Some(Ok(next)) => {
+                std::thread::sleep(GATHERING);
+                unwritten.extend(std::iter::once(next).chain(waiting.try_iter().take(MOST_WAITING)).flatten());
+            }
             Some(Err(RecvTimeoutError::Timeout | RecvTimeoutError::Disconnected)) | None => return file.sync_data(),
         }
     }

@@ -77,7 +77,7 @@ impl Context {
                 return Ok(result);
             }
         }
-        Ok(job.run(self.if_recorded(job.begin(), job.origin.is_lasting), &limits.with_time(job.time)).await)
+        Ok(Box::pin(job.run(self.if_recorded(job.begin(), job.origin.is_lasting), &limits.with_time(job.time))).await)
     }
 
     /// A call must not fail for want of a record. But with its memo, the next daemon would take the call for one that never began.

@@ -46,7 +46,7 @@ impl Job {
     pub(super) async fn run(&self, record: Option<RecordFile>, limits: &CallLimits) -> ProgramResult {
         // A call must not fail for want of a note. Only a crash would lose its result.
         let note = |note: Note| drop(record.as_ref().map(|record| record.add(&note)));
-        let started = |agent| note(Note::Agent(Process::with_id(agent)));
+        let started = |agent| note(Note::Agent(Process::new_child(agent)));
         let result = self.program.run_with(None, &self.origin, self.most_output, started, limits).await;
         if self.origin.is_lasting {
             note(Note::Ended(result.clone(), ticks_since_boot()));

@@ -1,9 +1,11 @@
 //! Starts a process without what is special about the daemon's own: its priority, its protection from the OOM killer, and its
 //! open files (EXEC-22). Services would inherit them.
 
+use std::cell::Cell;
 use std::io;
 use std::os::fd::OwnedFd;
 use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
 
 use rustix::fs::{Access, access};
 use rustix::process::{geteuid, getpriority_process, setpriority_process};
@@ -15,17 +17,28 @@ use crate::memory;
 
 /// The program of util-linux that runs another one with a scheduling policy.
 const CHRT: &str = "/usr/bin/chrt";
+/// For how long the scheduling policy is taken as known. Somebody may change it at any time.
+const BURST: Duration = Duration::from_secs(1);
 
 /// A command that runs a program with normal scheduling.
 pub(super) fn command(program: &Path) -> Command {
-    let is_special = ProcessInfo::of_this_thread().is_some_and(|thread| !thread.has_normal_scheduling);
     // If the program can't be run, the error must be about it.
-    if is_special && [program, Path::new(CHRT)].into_iter().all(|path| access(path, Access::EXEC_OK).is_ok()) {
+    if has_special_scheduling() && [program, Path::new(CHRT)].into_iter().all(|path| access(path, Access::EXEC_OK).is_ok()) {
         let mut command = Command::new(CHRT);
         command.args(["--other", "0"]).arg(program);
         return command;
     }
     Command::new(program)
+}
+
+fn has_special_scheduling() -> bool {
+    thread_local! {
+        static KNOWN: Cell<Option<(Instant, bool)>> = const { Cell::new(None) };
+    }
+    let look = || (Instant::now(), ProcessInfo::of_this_thread().is_some_and(|thread| !thread.has_normal_scheduling));
+    let (since, is_special) = KNOWN.get().filter(|(since, _)| since.elapsed() < BURST).unwrap_or_else(look);
+    KNOWN.set(Some((since, is_special)));
+    is_special
 }
 
 /// Makes a command for the daemon's own program run a helper. Returns the socket to its standard input.

@@ -60,8 +60,10 @@ impl MetadataCache {
     }
 
     async fn read<T>(&self, settings: &ExecutorSettings, agent: &Agent, what: impl FnOnce(&mut Entry) -> Option<T>) -> Option<T> {
-        let program = program(settings, agent)?;
-        let version = file_version(&program.path);
+        if !matches!(agent.class, AgentClass::Ocf | AgentClass::Stonith) {
+            return None;
+        }
+        let version = file_version(&settings.program(agent)?);
         let entry = Arc::clone(self.0.lock().await.entry(agent.clone()).or_default());
         let mut entry = entry.lock().await;
         if entry.version != version {
@@ -69,7 +71,7 @@ impl MetadataCache {
         }
         if entry.metadata.is_none() && entry.tries < MAX_TRIES {
             entry.tries += 1;
-            match ask(&program).await {
+            match Box::pin(ask(&program(settings, agent)?)).await {
                 Ok(metadata) => {
                     entry.defaults =
                         metadata.parameters.iter().filter_map(|own| Some((own.name.clone(), own.default.clone()?))).collect();

@@ -274,7 +274,8 @@ impl Context {
         cancelled: watch::Receiver<bool>,
         inbox: &Inbox,
     ) -> CallOutcome {
-        let mut ended = std::pin::pin!(self.run_with_secrets(call.clone(), cancelled, inbox));
+        // Many calls may wait for a permit, and need no room for this yet.
+        let mut ended = Box::pin(self.run_with_secrets(call.clone(), cancelled, inbox));
         match timeout(PLACE_TIME, &mut ended).await {
             Ok(outcome) => outcome,
             Err(_) => {
@@ -297,12 +298,12 @@ impl Context {
             Err(reason) => return CallOutcome::exited(ocf_status::WRONG_ARGUMENTS, reason),
         };
         let secrets = self.secrets.beside(own.clone());
-        let work = async {
+        let work = std::pin::pin!(async {
             let _closure = self.files.make_way_for(&call).await;
             // The cluster reads the names of nodes in a fence agent's output, and any password may equal one.
             let secrets = if call.agent.class == AgentClass::Stonith { &own } else { &secrets };
             self.run(&call, secrets, &CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled)).await
-        };
+        });
         let Some(evidence) = self.evidence.get() else { return work.await };
         let defaults = self.metadata.defaults(&call.agent).await;
         evidence.follow(&call, exits::unit_of(self, &call), defaults, &secrets, work).await
@@ -322,13 +323,14 @@ impl Context {
     }
 
     async fn run(&self, call: &AgentCall, secrets: &SecretValues, limits: &CallLimits) -> CallOutcome {
+        // Without the boxes, each call would take as much memory as the largest kind.
         match call.agent.class {
-            AgentClass::Ocf => ocf::run(self, call, secrets, limits).await,
-            AgentClass::Lsb => lsb::run(self, call, limits).await,
-            AgentClass::Systemd => self.run_unit(call, limits).await,
-            AgentClass::Service => service::run(self, call, limits).await,
-            AgentClass::Heartbeat => heartbeat::run(self, call, secrets, limits).await,
-            AgentClass::Stonith => stonith::run(self, call, secrets, limits).await,
+            AgentClass::Ocf => Box::pin(ocf::run(self, call, secrets, limits)).await,
+            AgentClass::Lsb => Box::pin(lsb::run(self, call, limits)).await,
+            AgentClass::Systemd => Box::pin(self.run_unit(call, limits)).await,
+            AgentClass::Service => Box::pin(service::run(self, call, limits)).await,
+            AgentClass::Heartbeat => Box::pin(heartbeat::run(self, call, secrets, limits)).await,
+            AgentClass::Stonith => Box::pin(stonith::run(self, call, secrets, limits)).await,
         }
     }
 }

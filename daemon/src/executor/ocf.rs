@@ -34,7 +34,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretVal
     }
     let log = AgentLog::new(settings, call, secrets);
     environment::log_to(&mut program.environment, &log);
-    let (result, logged) = log.follow(context.run_program(call, program, limits)).await;
+    let (result, logged) = log.follow(std::pin::pin!(context.run_program(call, program, limits))).await;
     CallOutcome::of_program(result.with_log(&logged), secrets, |status, _| status)
 }
 

@@ -1,6 +1,7 @@
 //! What the system knows about a process.
 
 use std::fs;
+use std::io::Read as _;
 use std::os::unix::process::ExitStatusExt as _;
 use std::process::ExitStatus;
 
@@ -86,9 +87,11 @@ impl ProcessInfo {
     }
 
     fn read(path: &str) -> Option<Self> {
-        let bytes = fs::read(path).ok()?;
+        // The file claims to be empty, so `fs::read` would take it in many small pieces.
+        let mut bytes = [0; 2048];
+        let length = fs::File::open(path).ok()?.read(&mut bytes).ok()?;
         // The kernel cuts a name after 15 bytes, even within a character.
-        let text = String::from_utf8_lossy(&bytes);
+        let text = String::from_utf8_lossy(&bytes[..length]);
         // The fields after the name. The name may have anything in it.
         let fields: Vec<&str> = text.rsplit_once(')')?.1.split_whitespace().collect();
         let is_dead = matches!(*fields.first()?, "Z" | "X");

@@ -43,7 +43,7 @@ impl fmt::Display for Unfinished {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Process {
     process: i32,
-    /// When it started, because numbers of processes are reused.
+    /// It had started by then, and still had its number. Numbers of processes are reused.
     started: u64,
 }
 
@@ -52,6 +52,11 @@ impl Process {
     pub(super) fn with_id(id: u32) -> Self {
         let process = id.cast_signed();
         Self { process, started: ProcessInfo::of(process).map_or_else(ticks_since_boot, |info| info.started) }
+    }
+
+    /// A child that was just started. It keeps its number until it is waited for, so the kernel need not be asked.
+    pub(super) fn new_child(id: u32) -> Self {
+        Self { process: id.cast_signed(), started: ticks_since_boot() }
     }
 
     pub(super) fn id(self) -> i32 {
@@ -68,7 +73,7 @@ impl Process {
     }
 
     pub(super) fn lives(self) -> bool {
-        ProcessInfo::of(self.process).is_some_and(|info| info.started == self.started && !info.is_dead)
+        ProcessInfo::of(self.process).is_some_and(|info| info.started <= self.started && !info.is_dead)
     }
 
     /// Its command line and its number.

@@ -18,6 +18,10 @@ use tracing_subscriber::fmt::MakeWriter;
 const CAPACITY: usize = 20_000;
 /// How long to wait until an error is written. The daemon may reset the machine next.
 const ERROR_TIME: Duration = Duration::from_millis(200);
+/// How long the first entry after a silence waits for further ones. Waking the thread for each costs more than writing it.
+const GATHERING: Duration = Duration::from_millis(3);
+/// Entries are joined up to this size, within which a pipe doesn't mix them with the output of others.
+const MOST_JOINED: usize = 4096;
 /// Where the journal takes entries.
 const JOURNAL_SOCKET: &str = "/run/systemd/journal/socket";
 
@@ -105,13 +109,27 @@ impl LogQueue {
 }
 
 fn work(mut sink: Sink, jobs: &Receiver<Job>, state: &State) {
-    for job in jobs {
-        state.waiting.fetch_sub(1, Ordering::Relaxed);
+    for first in jobs {
+        thread::sleep(GATHERING);
+        carry_out(&mut sink, std::iter::once(first).chain(jobs.try_iter()), state);
+    }
+}
+
+fn carry_out(sink: &mut Sink, jobs: impl Iterator<Item = Job>, state: &State) {
+    let mut jobs = jobs.inspect(|_| _ = state.waiting.fetch_sub(1, Ordering::Relaxed)).peekable();
+    while let Some(mut job) = jobs.next() {
+        while let (Job::Write(entries), Some(Job::Write(next)), Sink::StandardError | Sink::File(..)) =
+            (&mut job, jobs.peek(), &sink)
+            && entries.len() + next.len() <= MOST_JOINED
+        {
+            entries.extend(next);
+            jobs.next();
+        }
         match (job, &sink) {
             // A log that fails has no place to say so.
             (Job::Write(entry), _) => drop(sink.write(&entry)),
             (Job::Reopen, Sink::File(path, _)) => match Sink::file(path) {
-                Ok(new) => sink = new,
+                Ok(new) => *sink = new,
                 Err(error) => tracing::warn!("the log can't be reopened: {error}"),
             },
             (Job::Reopen, _) => {}

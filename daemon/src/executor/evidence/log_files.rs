@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use tokio::sync::watch;
+
 use super::super::service_files::{Finding, Findings, Length, Party, Task, Visit, Wanted};
 use super::watch::Subject;
 
@@ -19,9 +21,31 @@ pub(super) struct LogFiles {
     own: BTreeMap<PathBuf, BTreeSet<Party>>,
     /// During an operation this has all in [`LOG_FOLDER`], too.
     lengths: Lengths,
+    /// A resource without logs of its own has this instead.
+    shared: Option<FolderLengths>,
 }
 
-pub(super) type Lengths = BTreeMap<PathBuf, Length>;
+type Lengths = BTreeMap<PathBuf, Length>;
+
+/// A measurement of [`LOG_FOLDER`], which may still be under way.
+#[derive(Debug, Clone)]
+pub(super) struct FolderLengths {
+    pub begun: SystemTime,
+    lengths: watch::Receiver<Lengths>,
+}
+
+impl FolderLengths {
+    pub fn measure(visit: Visit) -> Self {
+        let (sender, lengths) = watch::channel(Lengths::new());
+        tokio::spawn(async move { sender.send_replace(lengths_among(visit.into_findings(vec![lengths_in_log_folder()]).await)) });
+        Self { begun: SystemTime::now(), lengths }
+    }
+
+    pub async fn wait(mut self) {
+        // An error also means that the measurement has ended.
+        let _ = self.lengths.changed().await;
+    }
+}
 
 fn length_of(path: &Path) -> Task {
     Task { path: path.to_owned(), wanted: Wanted::Lengths { depth: 0 } }
@@ -32,8 +56,12 @@ fn lengths_in_log_folder() -> Task {
 }
 
 fn lengths(visit: &Visit, tasks: impl IntoIterator<Item = Task>) -> Lengths {
+    lengths_among(visit.read(Vec::from_iter(tasks)))
+}
+
+fn lengths_among(findings: Findings) -> Lengths {
     let length = |(path, finding)| if let Finding::Length(length) = finding { Some((path, length)) } else { None };
-    visit.read(Vec::from_iter(tasks)).into_iter().filter_map(length).collect()
+    findings.into_iter().filter_map(length).collect()
 }
 
 impl LogFiles {
@@ -49,21 +77,26 @@ impl LogFiles {
         !self.own.is_empty()
     }
 
-    pub fn measure_all(&mut self, visit: &Visit) -> Lengths {
+    pub fn measure_all(&mut self, visit: &Visit) {
         self.lengths = lengths(visit, self.own.keys().map(|path| length_of(path)).chain([lengths_in_log_folder()]));
-        self.lengths.clone()
+        self.shared = None;
     }
 
-    pub fn set_lengths(&mut self, lengths: Lengths) {
-        self.lengths = lengths;
+    pub fn rely_on(&mut self, shared: Option<FolderLengths>) {
+        (self.lengths, self.shared) = (Lengths::new(), shared);
+    }
+
+    fn old_length(&self, path: &Path) -> Option<Length> {
+        self.lengths.get(path).copied().or_else(|| self.shared.as_ref()?.lengths.borrow().get(path).copied())
     }
 
     pub fn measure_own(&mut self, visit: &Visit) {
         self.lengths = lengths(visit, self.own.keys().map(|path| length_of(path)));
+        self.shared = None;
     }
 
     pub fn measure_new(&mut self, visit: &Visit) {
-        let new = lengths(visit, self.own.keys().filter(|path| !self.lengths.contains_key(*path)).map(|path| length_of(path)));
+        let new = lengths(visit, self.own.keys().filter(|path| self.old_length(path).is_none()).map(|path| length_of(path)));
         self.lengths.extend(new);
     }
 
@@ -87,7 +120,7 @@ impl LogFiles {
             logs.entry(path).or_default().insert(chooser);
         }
         let task =
-            |(path, choosers)| Task { wanted: Wanted::Gain { old: self.lengths.get(&path).copied(), since, choosers }, path };
+            |(path, choosers): (PathBuf, _)| Task { wanted: Wanted::Gain { old: self.old_length(&path), since, choosers }, path };
         visit.read(logs.into_iter().map(task).collect())
     }
 }

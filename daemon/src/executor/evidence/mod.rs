@@ -18,13 +18,14 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, SystemTime};
 use std::{fmt, thread};
 
+use futures_lite::future::Boxed;
 use pengine::agent::SecretValues;
 use pengine_control::Evidence;
 use tokio::sync::oneshot;
 use tokio::time::{sleep, timeout};
 
 use self::inquiry::Inquiry;
-use self::log_files::Lengths;
+use self::log_files::FolderLengths;
 use self::watch::{Moment, Subject, Watch};
 use super::outcome::{CallOutcome, ocf_status};
 use super::service_files::ServiceFiles;
@@ -68,8 +69,8 @@ pub(super) struct Collector {
     sharing: Option<Sharing>,
     files: Arc<ServiceFiles>,
     dossiers: Mutex<HashMap<String, Arc<Dossier>>>,
-    /// The last measurement of the folder of logs, with its time.
-    log_folder: Mutex<Option<(SystemTime, Lengths)>>,
+    /// The last measurement of the folder of logs.
+    log_folder: Mutex<Option<FolderLengths>>,
 }
 
 impl fmt::Debug for Collector {
@@ -135,8 +136,9 @@ impl Collector {
         let mut outcome = if call.action == "monitor" || call.agent.class == AgentClass::Stonith {
             work.await
         } else {
+            let ready = self.begin(&dossier, &subject);
             // A stop waits for the end of all visits anyway.
-            if let Some(ready) = self.begin(&dossier, &subject).filter(|_| call.action != "stop") {
+            if call.action != "stop" {
                 drop(timeout(PATIENCE, ready).await);
             }
             tokio::select! {
@@ -161,25 +163,30 @@ impl Collector {
         outcome
     }
 
-    /// Notes how long the logs are before an operation. The receiver tells when that is done, if they have to be measured.
-    fn begin(self: &Arc<Self>, dossier: &Arc<Dossier>, subject: &Arc<Subject>) -> Option<oneshot::Receiver<()>> {
-        let moment = Moment::now();
-        // Operations come in bursts, which share a measurement. A resource must not get the lines of its own last operation.
-        if let Some(mut watch) = dossier.without_logs(subject)
-            && let Some((measured, lengths)) = &*self.log_folder.lock().unwrap_or_else(PoisonError::into_inner)
-            && measured.elapsed().is_ok_and(|age| age < BURST)
-            && watch.since.is_none_or(|since| since.time < *measured)
-        {
-            watch.begin(subject, moment);
-            watch.files.set_lengths(lengths.clone());
-            return None;
+    /// Notes how long the logs are before an operation. That goes on if nobody waits for it.
+    fn begin(&self, dossier: &Arc<Dossier>, subject: &Arc<Subject>) -> Boxed<()> {
+        if let Some(mut watch) = dossier.without_logs(subject) {
+            let shared = self.folder_lengths(watch.since);
+            watch.begin(subject, Moment::now());
+            watch.files.rely_on(Some(shared.clone()));
+            return Box::pin(shared.wait());
         }
-        let (collector, subject, visit) = (Arc::clone(self), Arc::clone(subject), self.files.visit());
-        Some(dossier.look(move |watch| {
+        let (moment, subject, visit) = (Moment::now(), Arc::clone(subject), self.files.visit());
+        let done = dossier.look(move |watch| {
             watch.begin(&subject, moment);
-            let lengths = watch.files.measure_all(&visit);
-            *collector.log_folder.lock().unwrap_or_else(PoisonError::into_inner) = Some((moment.time, lengths));
-        }))
+            watch.files.measure_all(&visit);
+        });
+        Box::pin(async { drop(done.await) })
+    }
+
+    /// Operations come in bursts, which share a measurement. But a resource must not get the lines of its own last operation.
+    fn folder_lengths(&self, last_operation: Option<Moment>) -> FolderLengths {
+        let is_fresh = |begun: SystemTime| {
+            begun.elapsed().is_ok_and(|age| age < BURST) && last_operation.is_none_or(|last| last.time < begun)
+        };
+        let mut known = self.log_folder.lock().unwrap_or_else(PoisonError::into_inner);
+        known.take_if(|known| !is_fresh(known.begun));
+        known.get_or_insert_with(|| FolderLengths::measure(self.files.visit())).clone()
     }
 
     /// Keeps what an agent on a remote node has said in a failed call.
@@ -242,10 +249,10 @@ fn note_success(call: &AgentCall, outcome: &CallOutcome, dossier: &Arc<Dossier>,
     if outcome.exit_status != ocf_status::NOT_RUNNING && call.action != "stop" && call.agent.class != AgentClass::Stonith {
         notes.exit = None;
         if let Some(mut watch) = dossier.without_logs(&subject) {
-            watch.since = Some(Moment::now());
-            return watch.files.set_lengths(Lengths::new());
+            watch.since = Some(Moment::of_health());
+            return watch.files.rely_on(None);
         }
-        let (moment, visit) = (Moment::now(), files.visit());
+        let (moment, visit) = (Moment::of_health(), files.visit());
         dossier.look(move |watch| watch.note_health(&subject, moment, &visit));
     }
 }

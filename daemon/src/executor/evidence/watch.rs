@@ -60,7 +60,12 @@ pub(super) struct Moment {
 
 impl Moment {
     pub fn now() -> Self {
-        Self { time: SystemTime::now(), ticks: ticks_since_boot(), last_process: service_processes::last_number() }
+        Self { last_process: service_processes::last_number(), ..Self::of_health() }
+    }
+
+    /// The evidence on a monitor doesn't use the numbers of processes, which cost a look at a file.
+    pub fn of_health() -> Self {
+        Self { time: SystemTime::now(), ticks: ticks_since_boot(), last_process: None }
     }
 }
 

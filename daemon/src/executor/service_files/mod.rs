@@ -89,17 +89,20 @@ impl ServiceFiles {
 impl Visit {
     /// Reads files. This blocks, so it is not for the daemon's main thread.
     pub(super) fn read(&self, tasks: Vec<Task>) -> Findings {
-        let (Self { readers, pass, .. }, (answer, findings)) = (self.clone(), oneshot::channel());
-        self.runtime.spawn(async move {
-            // Storage that hangs must not cost the findings on the system's own file systems, so these come first.
-            let Reply { mut findings, postponed } = or_nothing(readers.ask(tasks, None).await);
-            if pass.is_some() {
-                findings.extend(or_nothing(readers.ask(postponed, pass).await).findings);
-            }
-            // The thread waits for this until the daemon ends.
-            let _ = answer.send(findings);
-        });
+        let (visit, (answer, findings)) = (self.clone(), oneshot::channel());
+        // The thread waits for this until the daemon ends.
+        self.runtime.spawn(async move { answer.send(visit.into_findings(tasks).await) });
         findings.blocking_recv().unwrap_or_default()
+    }
+
+    /// Reads files, and ends the visit.
+    pub(super) async fn into_findings(self, tasks: Vec<Task>) -> Findings {
+        // Storage that hangs must not cost the findings on the system's own file systems, so these come first.
+        let Reply { mut findings, postponed } = or_nothing(self.readers.ask(tasks, None).await);
+        if self.pass.is_some() {
+            findings.extend(or_nothing(self.readers.ask(postponed, self.pass).await).findings);
+        }
+        findings
     }
 
     /// Stays off the file systems of services from now on, so that no stop has to wait.

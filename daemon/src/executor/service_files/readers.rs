@@ -22,7 +22,7 @@ const PATIENCE: Duration = Duration::from_secs(5);
 /// How many readers work at once, on either kind of file systems. That includes killed ones which the kernel doesn't let go.
 const MOST_BUSY: usize = 8;
 /// How many readers wait for the next request.
-const MOST_IDLE: usize = 2;
+const MOST_IDLE: usize = 1;
 
 #[derive(Debug)]
 pub(super) struct Readers {

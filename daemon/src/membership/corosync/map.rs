@@ -21,6 +21,11 @@ pub(super) fn number<T: FromStr>(map: &cmap::Handle, key: &str) -> Result<Option
     text(map, key)?.map(|text| text.parse().map_err(|_| CsError::CsErrInvalidParam)).transpose()
 }
 
+/// The keys that begin with a text. After an error, the last ones are missing.
+pub(super) fn keys(map: &cmap::Handle, prefix: &str) -> Result<Vec<String>, CsError> {
+    Ok(cmap::CmapIterStart::new(map, prefix)?.into_iter().map(|entry| entry.key_name().to_owned()).collect())
+}
+
 fn long_text(map: &cmap::Handle, key: &str) -> Result<String, CsError> {
     // Corosync frees an iterator only at its end.
     let entries: Vec<cmap::CmapIter> = cmap::CmapIterStart::new(map, key)?.into_iter().collect();

@@ -11,6 +11,7 @@ use crate::term::NodeId;
 
 /// The largest number of nodes that corosync supports.
 const MAX_COUNT: u32 = 384;
+const PREFIX: &str = "nodelist.node.";
 
 /// A node of corosync's list.
 #[derive(Debug)]
@@ -38,12 +39,17 @@ pub fn configured_name(cib: &Cib, id: NodeId) -> Option<String> {
 pub(super) fn read(map: &cmap::Handle) -> Result<Vec<ListedNode>, CsError> {
     check_no_reload(map)?;
     let mut nodes = Vec::new();
+    // Asking for each possible index is slow, and a listing ends silently after an error. So the listing only tells of gaps.
+    let index_in = |key: &String| key.strip_prefix(PREFIX)?.split('.').next()?.parse::<u32>().ok();
+    let last = map::keys(map, PREFIX)?.iter().filter_map(index_in).max().unwrap_or(MAX_COUNT);
     for index in 0..MAX_COUNT {
-        let key = |name: &str| format!("nodelist.node.{index}.{name}");
+        let key = |name: &str| format!("{PREFIX}{index}.{name}");
         let (id, address) = (map::number(map, &key("nodeid"))?.map(NodeId), map::text(map, &key("ring0_addr"))?);
         if id.is_some() || address.is_some() {
             let (name, votes) = (map::text(map, &key("name"))?, map::number(map, &key("quorum_votes"))?.unwrap_or(1));
             nodes.push(ListedNode { id, name, host: address.filter(|address| is_name(address)), votes });
+        } else if index > last {
+            break;
         }
     }
     check_no_reload(map)?;

@@ -27,6 +27,10 @@ impl SecretNames {
     /// The places of the secrets in a text, in order and without overlaps.
     pub(crate) fn embedded_in(&self, text: &str) -> Vec<Range<usize>> {
         let (mut places, mut start) = (Vec::<Range<usize>>::new(), 0);
+        // Most values of parameters are a single name, number or path.
+        if text.bytes().all(|byte| is_of_name(byte) || byte == b'/') {
+            return places;
+        }
         for line in text.split('\n') {
             let mut found = self.named_in(line);
             found.extend(in_urls(line).chain(in_logins(line)).chain(after_marks(line)));
@@ -71,10 +75,9 @@ impl SecretNames {
 
     /// The values that follow the name of a secret.
     fn named_in(&self, line: &str) -> Vec<Range<usize>> {
-        let is_of_name = |sign: char| sign.is_ascii_alphanumeric() || "_-.".contains(sign);
         let (mut places, mut done) = (Vec::new(), 0);
-        while let Some(start) = line[done..].find(is_of_name).map(|skipped| done + skipped) {
-            done = line[start..].find(|sign| !is_of_name(sign)).map_or(line.len(), |length| start + length);
+        while let Some(start) = line[done..].bytes().position(is_of_name).map(|skipped| done + skipped) {
+            done = line[start..].bytes().position(|byte| !is_of_name(byte)).map_or(line.len(), |length| start + length);
             let name = &line[start..done];
             let Some(value) = value_of_name(line, start..done, || self.is_secret(name.trim_start_matches('-'))) else { continue };
             // Corosync's token is a time, and the shell's PWD is a directory.
@@ -87,6 +90,15 @@ impl SecretNames {
         }
         places
     }
+}
+
+fn is_of_name(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-' | b'.')
+}
+
+/// Like [`str::match_indices`]. Each line of the log is searched, and `contains` rules most of them out at a fraction of the cost.
+fn occurrences<'t>(text: &'t str, mark: &'t str) -> impl Iterator<Item = (usize, &'t str)> {
+    text.contains(mark).then(|| text.match_indices(mark)).into_iter().flatten()
 }
 
 /// A support bundle has its own masks, which tell different secrets apart.
@@ -187,7 +199,7 @@ fn length_until(text: &str, is_end: impl Fn(&str) -> bool) -> usize {
 
 /// The passwords in `scheme://user:password@host`. People often don't escape the `/` and `@` in them.
 fn in_urls(line: &str) -> impl Iterator<Item = Range<usize>> {
-    line.match_indices("://").filter_map(|(position, mark)| {
+    occurrences(line, "://").filter_map(|(position, mark)| {
         let begin = position + mark.len();
         let url = line[begin..].split(mark).next()?.split(char::is_whitespace).next()?;
         let (user, password) = url[..url.rfind('@')?].split_once(':')?;
@@ -199,7 +211,7 @@ fn in_urls(line: &str) -> impl Iterator<Item = Range<usize>> {
 
 fn in_logins(line: &str) -> impl Iterator<Item = Range<usize>> {
     LOGIN_OPTIONS.into_iter().flat_map(move |(option, separator)| {
-        let options = line.match_indices(option).filter(|(position, _)| !line[..*position].ends_with(char::is_alphanumeric));
+        let options = occurrences(line, option).filter(|(position, _)| !line[..*position].ends_with(char::is_alphanumeric));
         options.filter_map(move |(position, _)| {
             let login = value_at(line, position + option.len(), None);
             let (user, password) = line[login.clone()].split_once(separator)?;
@@ -214,16 +226,18 @@ fn in_logins(line: &str) -> impl Iterator<Item = Range<usize>> {
 fn after_marks(line: &str) -> Vec<Range<usize>> {
     let lower = line.to_ascii_lowercase();
     let ends = |text: &str, mark: &str, from: usize| -> Vec<usize> {
-        text[from..].match_indices(mark).map(|(position, _)| from + position + mark.len()).collect()
+        occurrences(&text[from..], mark).map(|(position, _)| from + position + mark.len()).collect()
     };
     let first = |programs: &[&str]| programs.iter().filter_map(|program| line.find(program)).min();
     let mut spaced: Vec<usize> = PHRASES.into_iter().flat_map(|phrase| ends(&lower, phrase, 0)).collect();
-    for (programs, option) in SHORT_OPTIONS {
+    for (programs, option) in SHORT_OPTIONS.into_iter().filter(|(_, option)| line.contains(option)) {
         spaced.extend(first(programs).into_iter().flat_map(|from| ends(line, option, from)));
     }
     let mut places: Vec<_> =
         spaced.into_iter().map(|end| value_at(line, line.len() - line[end..].trim_start().len(), None)).collect();
-    if let Some(from) = first(&MYSQL) {
+    if line.contains("-p")
+        && let Some(from) = first(&MYSQL)
+    {
         for end in [" -p", " '-p", " \"-p"].into_iter().flat_map(|option| ends(line, option, from)) {
             places.push(value_at(line, end, Some(&line[..end - "-p".len()])));
         }
