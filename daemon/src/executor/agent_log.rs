@@ -57,7 +57,7 @@ pub(super) struct AgentLog<'a> {
 }
 
 /// The folder of log files. Agents of an earlier daemon still write to their own.
-fn folder(settings: &ExecutorSettings) -> PathBuf {
+pub(super) fn folder(settings: &ExecutorSettings) -> PathBuf {
     folders::of_calls(settings).join("log").join(std::process::id().to_string())
 }
 
@@ -72,8 +72,8 @@ pub(super) fn prepare(settings: &ExecutorSettings, has_earlier_agents: bool) -> 
 }
 
 impl<'a> AgentLog<'a> {
-    pub(super) fn new(settings: &ExecutorSettings, call: &'a AgentCall, secrets: &'a SecretValues) -> Self {
-        let path = folder(settings).join(call.id.0.to_string());
+    pub(super) fn new(folder: &Path, call: &'a AgentCall, secrets: &'a SecretValues) -> Self {
+        let path = folder.join(call.id.0.to_string());
         Self { call, secrets, path, read: 0, level: Level::Info, text: Tail::default() }
     }
 

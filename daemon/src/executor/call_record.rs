@@ -24,8 +24,13 @@ pub(super) fn folder(settings: &ExecutorSettings) -> PathBuf {
 }
 
 /// The path for a new record there.
-pub(super) fn new_path(settings: &ExecutorSettings) -> PathBuf {
-    folder(settings).join(uuid::Uuid::new_v4().to_string())
+pub(super) fn new_path(folder: &Path) -> PathBuf {
+    folder.join(uuid::Uuid::new_v4().to_string())
+}
+
+/// Whether a record may show that its call has begun.
+pub(super) fn is_written(path: &Path) -> bool {
+    fs::metadata(path).map_or_else(|error| error.kind() != io::ErrorKind::NotFound, |file| file.len() > 0)
 }
 
 /// A line of a record. Moments are in clock ticks since the boot.
@@ -57,7 +62,8 @@ pub(super) struct RecordFile(File);
 impl RecordFile {
     pub(super) fn create(path: &Path, first: &Note) -> io::Result<Self> {
         let record = Self(File::create(path)?);
-        record.add(first).map(|()| record)
+        // On a full disk, each monitor would leave an empty file behind.
+        record.add(first).map(|()| record).inspect_err(|_| drop(fs::remove_file(path)))
     }
 
     pub(super) fn add(&self, note: &Note) -> io::Result<()> {
@@ -117,11 +123,9 @@ impl Record {
     }
 }
 
-/// The agent whose parent has died between starting it and noting that. It leads a process group, but no session.
-fn unnoted_agent(record: &Path, since: u64) -> Option<Process> {
-    let processes =
-        fs::read_dir("/proc").into_iter().flatten().filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok());
-    let leaders = processes.filter_map(|id: i32| {
+/// The agent whose parent has died without noting it. It leads a process group, but no session.
+pub(super) fn unnoted_agent(record: &Path, since: u64) -> Option<Process> {
+    let leaders = ProcessInfo::ids().filter_map(|id| {
         let info = ProcessInfo::of(id).filter(|info| info.group == id && info.session != id && info.started >= since)?;
         (Variables::of(id).get(VARIABLE).map(Path::new) == Some(record)).then_some((info.started, id))
     });

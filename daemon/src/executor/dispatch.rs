@@ -12,6 +12,7 @@ use super::job::Job;
 use super::memo_store::Caller;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::{Program, ProgramResult};
+use super::runner::NotDone;
 use super::service_pipes::Origin;
 use super::streams::MAX_KEPT;
 use crate::core::{AgentCall, AgentClass};
@@ -24,7 +25,7 @@ const RUNNERS: usize = 2;
 impl Context {
     /// The record of a call that the memo has from this daemon, or from an earlier one.
     fn record_of(&self, call: &AgentCall, caller: Caller) -> Option<PathBuf> {
-        self.memos.as_ref().filter(|memos| memos.caller(call.id) == Some(caller)).map(|memos| memos.record(call.id))
+        self.memos.as_ref()?.record(call.id, caller)
     }
 
     pub(super) fn is_resumed(&self, call: &AgentCall) -> bool {
@@ -44,7 +45,7 @@ impl Context {
             Some(record) => {
                 earlier_calls::result_of(&record, Duration::from_millis(call.timeout_ms.into()), program.grace, limits).await
             }
-            None => self.run_job(&self.job(call, program, limits), limits).await.map(Some),
+            None => self.run_job(call, self.job(call, program, limits), limits).await.map(Some),
         };
         match result {
             Ok(result) => result.unwrap_or_else(|| ProgramResult::Refused(LOST_RESULT.to_owned())),
@@ -55,7 +56,7 @@ impl Context {
     fn job(&self, call: &AgentCall, mut program: Program, limits: &CallLimits) -> Job {
         let lasting = self.record_of(call, Caller::This);
         let origin = Origin { resource: call.resource.clone(), action: call.action.clone(), is_lasting: lasting.is_some() };
-        let record = lasting.unwrap_or_else(|| call_record::new_path(&self.settings));
+        let record = lasting.unwrap_or_else(|| call_record::new_path(&self.records));
         program.environment.insert(call_record::VARIABLE.to_owned(), record.into());
         let is_check = match call.action.as_str() {
             "monitor" | "status" | "list" => true,
@@ -64,6 +65,7 @@ impl Context {
         };
         Job {
             program,
+            needs_record: origin.is_lasting,
             origin,
             time: limits.rest(),
             most_output: if call.action == "list" { MAX_LIST } else { MAX_KEPT },
@@ -71,13 +73,29 @@ impl Context {
         }
     }
 
-    async fn run_job(&self, job: &Job, limits: &CallLimits) -> io::Result<ProgramResult> {
-        for runner in self.runner.iter().cycle().take(RUNNERS) {
-            if let Some(result) = runner.run(job, &limits.with_time(job.time)).await? {
-                return Ok(result);
+    async fn run_job(&self, call: &AgentCall, mut job: Job, limits: &CallLimits) -> io::Result<ProgramResult> {
+        let mut failed_runners = 0;
+        while let Some(runner) = self.runner.as_ref().filter(|_| failed_runners < RUNNERS) {
+            match runner.run(&job, &limits.with_time(job.time)).await? {
+                Ok(result) => return Ok(result),
+                Err(NotDone::Unrecorded(reason)) if job.needs_record => self.record_elsewhere(call, &mut job, reason),
+                Err(_) => failed_runners += 1,
             }
         }
         Ok(Box::pin(job.run(self.if_recorded(job.begin(), job.origin.is_lasting), &limits.with_time(job.time))).await)
+    }
+
+    /// Gives a job a record in the spare folder, or lets it do without one if that has failed, too.
+    fn record_elsewhere(&self, call: &AgentCall, job: &mut Job, reason: String) {
+        match self.memos.as_ref().map(|memos| memos.move_record(call.id)) {
+            Some(Ok(spare)) if spare != job.record() => {
+                job.program.environment.insert(call_record::VARIABLE.to_owned(), spare.into());
+            }
+            _ => {
+                self.memos.iter().for_each(|memos| memos.discard(&io::Error::other(reason.as_str())));
+                job.needs_record = false;
+            }
+        }
     }
 
     /// A call must not fail for want of a record. But with its memo, the next daemon would take the call for one that never began.
@@ -87,8 +105,9 @@ impl Context {
 
     /// Runs a call for a systemd unit. The job of an earlier daemon goes on in systemd, and the unit's state tells its result.
     pub(super) async fn run_unit(&self, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
-        if let Some(record) = self.record_of(call, Caller::This) {
-            self.if_recorded(RecordFile::create(&record, &Note::InUnit), true);
+        if let Some((record, memos)) = self.record_of(call, Caller::This).zip(self.memos.as_ref()) {
+            let create = |path: PathBuf| RecordFile::create(&path, &Note::InUnit);
+            self.if_recorded(create(record).or_else(|_| memos.move_record(call.id).and_then(create)), true);
         }
         let is_resumed = self.is_resumed(call);
         match call.action.as_str() {

@@ -11,8 +11,9 @@ use tokio::time::{sleep, timeout};
 use super::call_limits::CallLimits;
 use super::call_record::{self, Beginning, Record};
 use super::process::{Output, ProgramResult};
+use super::process_info::Variables;
 use super::process_tree::{Process, ProcessTree, Unfinished};
-use super::{ExecutorSettings, folders};
+use super::{ExecutorSettings, environment, folders, runner};
 use crate::core::base_name;
 
 /// How often to check whether an agent has ended.
@@ -47,7 +48,7 @@ pub(super) async fn result_of(
     }
 }
 
-async fn end_agent(agent: Option<Process>, grace: Duration) -> Vec<Unfinished> {
+pub(super) async fn end_agent(agent: Option<Process>, grace: Duration) -> Vec<Unfinished> {
     let Some(tree) = agent.and_then(|agent| Pid::from_raw(agent.id())).map(ProcessTree::of) else { return Vec::new() };
     let unfinished = tree.descriptions();
     tree.end(grace).await;
@@ -76,6 +77,18 @@ impl Leftovers {
             tokio::spawn(outlast(agent, path, rest, settings.grace, running));
             leftovers.push((resource, ended));
         }
+        // Their records may have had no room, or somebody may have removed them. The runner enforces their timeouts.
+        for agent in runner::agents_of_runners(&folders::of_calls(settings)) {
+            let variables = Variables::of(agent.id());
+            if variables.get(call_record::VARIABLE).is_none_or(|record| !call_record::is_written(Path::new(record))) {
+                let (running, ended) = watch::channel(());
+                tokio::spawn(async move {
+                    end_of(agent).await;
+                    drop(running);
+                });
+                leftovers.push((variables.get(environment::INSTANCE).map(str::to_owned), ended));
+            }
+        }
         Ok(Self(leftovers))
     }
 
@@ -93,13 +106,14 @@ impl Leftovers {
     }
 }
 
+async fn end_of(agent: Process) {
+    while agent.lives() {
+        sleep(POLL_INTERVAL).await;
+    }
+}
+
 async fn outlast(agent: Process, record: PathBuf, time: Duration, grace: Duration, _running: watch::Sender<()>) {
-    let end = async {
-        while agent.lives() {
-            sleep(POLL_INTERVAL).await;
-        }
-    };
-    if timeout(time, end).await.is_err() {
+    if timeout(time, end_of(agent)).await.is_err() {
         tracing::warn!(process = agent.id(), "an agent of an earlier daemon takes too long, and is ended");
         end_agent(Some(agent).filter(|agent| agent.lives()), grace).await;
     }
@@ -114,7 +128,6 @@ mod tests {
     use std::process::{Child, Command};
 
     use super::super::call_record::{Note, RecordFile};
-    use super::super::environment;
     use super::super::process_info::ticks_since_boot;
     use super::*;
 
@@ -149,7 +162,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let settings = settings(&folder);
         // The call has ended, its agent has, or an older daemon has noted another process or none.
-        let records = [(); 4].map(|()| call_record::new_path(&settings));
+        let records = [(); 4].map(|()| call_record::new_path(&call_record::folder(&settings)));
         begin(&records[1], Duration::ZERO).add(&Note::Agent(Process::with_id(u32::MAX / 2))).unwrap();
         fs::write(&records[2], "1").unwrap();
         fs::write(&records[3], "").unwrap();
@@ -166,7 +179,7 @@ mod tests {
     async fn only_the_same_resource_waits_for_an_agent() {
         let folder = tempfile::tempdir().unwrap();
         let (settings, go) = (settings(&folder), folder.path().join("go"));
-        let path = call_record::new_path(&settings);
+        let path = call_record::new_path(&call_record::folder(&settings));
         let mut agent = shell(&path, &format!("while ! [ -e {} ]; do sleep 0.01; done", go.display()));
         begin(&path, Duration::from_secs(3_600)).add(&Note::Agent(Process::with_id(agent.id()))).unwrap();
         let leftovers = Leftovers::find(&settings).unwrap();
@@ -181,7 +194,7 @@ mod tests {
     async fn an_agent_of_an_older_daemon_is_ended_when_its_time_is_over() {
         let folder = tempfile::tempdir().unwrap();
         let settings = settings(&folder);
-        let path = call_record::new_path(&settings);
+        let path = call_record::new_path(&call_record::folder(&settings));
         let mut agent = shell(&path, ENDLESS);
         fs::write(path, agent.id().to_string()).unwrap();
         Leftovers::find(&settings).unwrap().wait_for("web").await;

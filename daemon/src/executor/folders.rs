@@ -53,7 +53,27 @@ pub(super) fn of_pipes(settings: &ExecutorSettings) -> io::Result<PathBuf> {
 pub(super) fn prepare(settings: &ExecutorSettings) -> io::Result<()> {
     prepare_state(&settings.state)?;
     prepare_marks(&settings.state, &marks(settings))?;
-    DirBuilder::new().recursive(true).mode(0o700).create(super::call_record::folder(settings))
+    create_private(&super::call_record::folder(settings))
+}
+
+/// Creates the folders of calls again, in case somebody has cleaned them away.
+pub(super) fn restore(settings: &ExecutorSettings) -> io::Result<()> {
+    create_marks(&marks(settings))?;
+    create_private(&super::call_record::folder(settings))?;
+    of_pipes(settings)?;
+    super::agent_log::prepare(settings, true)
+}
+
+pub(super) fn create_private(folder: &Path) -> io::Result<()> {
+    DirBuilder::new().recursive(true).mode(0o700).create(folder)
+}
+
+fn create_marks(marks: &Path) -> io::Result<()> {
+    if marks.is_dir() {
+        return Ok(());
+    }
+    fs::create_dir_all(marks)?;
+    fs::set_permissions(marks, fs::Permissions::from_mode(MARKS_MODE))
 }
 
 /// Prepares the agents' state folder. Files from before a reboot are removed, because agents would believe them.
@@ -87,10 +107,7 @@ fn prepare_state(state: &Path) -> io::Result<()> {
 /// Creates the folder of marks, and takes over those in the state folder. A link takes their place: running services may
 /// still use the old paths, and an earlier version of the daemon finds the marks there.
 fn prepare_marks(state: &Path, marks: &Path) -> io::Result<()> {
-    if !marks.is_dir() {
-        fs::create_dir_all(marks)?;
-        fs::set_permissions(marks, fs::Permissions::from_mode(MARKS_MODE))?;
-    }
+    create_marks(marks)?;
     let (own, former) = (state.join(OWN_MARKS), state.join(FORMER_MARKS));
     let real_marks = fs::canonicalize(marks)?;
     if fs::canonicalize(&own).is_ok_and(|real_own| real_own == real_marks) {

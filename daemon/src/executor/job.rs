@@ -26,6 +26,8 @@ pub(super) struct Job {
     pub(super) most_output: usize,
     /// It changes nothing, so it can be ended and repeated.
     pub(super) is_check: bool,
+    /// Without a record, the next daemon would take it for a call that never began.
+    pub(super) needs_record: bool,
 }
 
 impl Job {

@@ -1,25 +1,21 @@
 //! The files from which the next daemon continues after a crash: the memo, and a record of each operation in it (NODE-54).
 //!
 //! They are written at once, before the effects that they describe, so they are beside the other files of calls, which are in memory.
-//! The memo has the boot in its first line, and an entry in each further one.
+//! Only if that folder is full do they go to a spare one in the state folder, whose disk may be slow.
 
 use std::collections::BTreeMap;
-use std::fs::{self, File};
-use std::io::{self, Write as _};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant, SystemTime};
+use std::time::{Duration, Instant};
+use std::{fs, io};
 
-use pengine_host::files::{Durability, NewFile};
 use tracing::warn;
 
+use super::memo_file::{self, MemoFile};
 use super::{ExecutorSettings, call_record, folders, older_daemon};
 use crate::core::{CallId, NodeNote, ReportSource, WorkNote};
 use crate::node::{Memo, MemoEntry};
 
-const MEMO: &str = "memo.jsonl";
-/// The changes may take so many bytes, and twice those of their snapshot.
-const ROOM: usize = 1024 * 1024;
 /// How often the daemon shows that it still runs, or tries again to write the memo.
 pub(super) const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 
@@ -30,11 +26,18 @@ pub(super) enum Caller {
     Earlier,
 }
 
+/// A call that the memo has.
+#[derive(Debug)]
+struct LastingCall {
+    command: CallId,
+    caller: Caller,
+    record: PathBuf,
+}
+
 #[derive(Debug)]
 enum Journal {
     Unwritten,
-    /// With the bytes that may still be added.
-    Open(File, usize),
+    Open(MemoFile),
     /// Writing has failed at this moment.
     Missing(Instant),
 }
@@ -42,80 +45,85 @@ enum Journal {
 /// The memo's file, and the records.
 #[derive(Debug)]
 pub(super) struct MemoStore {
-    folder: PathBuf,
+    /// The usual folder, and the spare one.
+    folders: [PathBuf; 2],
     boot: String,
     journal: Mutex<Journal>,
-    /// The calls that the memo has, each with the number of its command.
-    calls: Mutex<BTreeMap<CallId, (CallId, Caller)>>,
+    calls: Mutex<BTreeMap<CallId, LastingCall>>,
 }
 
-fn folder(settings: &ExecutorSettings) -> PathBuf {
-    folders::of_calls(settings).join("memo")
+fn folders_of(settings: &ExecutorSettings) -> [PathBuf; 2] {
+    [folders::of_calls(settings).join("memo"), settings.state.join("memo")]
+}
+
+fn record_in(folder: &Path, call: CallId) -> PathBuf {
+    folder.join(call.0.to_string())
 }
 
 /// Lets the next daemon begin anew, because another cluster manager may have run since the last one.
 pub(crate) fn forget_memo(settings: &ExecutorSettings) -> io::Result<()> {
-    folders::unless_missing(fs::remove_dir_all(folder(settings)))
+    folders_of(settings).iter().try_for_each(|folder| folders::unless_missing(fs::remove_dir_all(folder)))
+}
+
+fn is_missing(error: &io::Error) -> bool {
+    error.kind() == io::ErrorKind::NotFound
 }
 
 impl MemoStore {
     /// Opens the store, and reads the memo of an earlier daemon since the boot.
     pub(super) fn open(settings: &ExecutorSettings) -> io::Result<(Self, Option<Memo>)> {
         let store = Self {
-            folder: folder(settings),
+            folders: folders_of(settings),
             boot: folders::boot()?,
             journal: Journal::Unwritten.into(),
             calls: Mutex::default(),
         };
-        fs::create_dir_all(&store.folder)?;
-        let mut memo = store.read();
+        // Records may have gone with the folder, and a memo in the spare one would take their calls for ones that never began.
+        let was_cleaned = !store.folders[0].try_exists()?;
+        fs::create_dir_all(&store.folders[0])?;
+        let mut memo = store.read().filter(|memo| !was_cleaned || memo.state.work.running.is_empty());
         if let Some(memo) = &mut memo {
             // A new plan has to decide on the operations that never began. Their numbers are used again.
-            let has_begun = |record: PathBuf| {
-                fs::metadata(record).map_or_else(|error| error.kind() != io::ErrorKind::NotFound, |file| file.len() > 0)
-            };
-            memo.state.work.running.retain(|&call, _| has_begun(store.record(call)));
-            lock(&store.calls)
-                .extend(memo.state.work.running.iter().map(|(&call, command)| (call, (command.id, Caller::Earlier))));
+            memo.state.work.running.retain(|&call, command| {
+                let mut records = store.folders.iter().map(|folder| record_in(folder, call));
+                let Some(record) = records.find(|record| call_record::is_written(record)) else { return false };
+                lock(&store.calls).insert(call, LastingCall { command: command.id, caller: Caller::Earlier, record });
+                true
+            });
             store.keep(&MemoEntry::Snapshot(Box::new(memo.clone())));
         }
-        for entry in fs::read_dir(&store.folder)? {
-            let path = entry?.path();
-            match path.file_name().and_then(|name| name.to_str()?.parse().ok()).map(CallId) {
-                Some(call) if store.caller(call).is_some() => {}
-                // Its agent may still run.
-                Some(_) => fs::rename(path, call_record::new_path(settings))?,
-                None if memo.is_some() && path.ends_with(MEMO) => {}
-                None => fs::remove_file(path)?,
-            }
-        }
+        store.folders.iter().try_for_each(|folder| folders::unless_missing(store.tidy(folder, settings)))?;
         Ok((store, memo))
     }
 
+    fn tidy(&self, folder: &Path, settings: &ExecutorSettings) -> io::Result<()> {
+        for entry in fs::read_dir(folder)? {
+            let path = entry?.path();
+            match path.file_name().and_then(|name| name.to_str()?.parse().ok()).map(CallId) {
+                Some(call) if self.record(call, Caller::Earlier).as_ref() == Some(&path) => {}
+                // Its agent may still run.
+                Some(_) if folder == self.folders[0] => fs::rename(path, call_record::new_path(&call_record::folder(settings)))?,
+                None if matches!(&*lock(&self.journal), Journal::Open(file) if file.path == path) => {}
+                _ => fs::remove_file(path)?,
+            }
+        }
+        Ok(())
+    }
+
+    /// Both folders have a memo only after a crash within an event, which has then had no effects. So either one is right.
     fn read(&self) -> Option<Memo> {
-        let is_missing = |error: &io::Error| error.kind() == io::ErrorKind::NotFound;
-        match self.read_journal().or_else(|error| if is_missing(&error) { older_daemon::memo(&self.folder) } else { Err(error) })
-        {
+        let [usual, spare] = &self.folders;
+        let read = memo_file::read(usual)
+            .or_else(|error| if is_missing(&error) { older_daemon::memo(usual) } else { Err(error) })
+            .or_else(|error| if is_missing(&error) { memo_file::read(spare) } else { Err(error) });
+        match read {
             Ok((boot, memo)) => (boot == self.boot).then_some(memo),
             Err(error) if is_missing(&error) => None,
             Err(error) => {
-                warn!(
-                    "the memo in {} can't be read, so the daemon doesn't know what was under way: {error}",
-                    self.folder.display()
-                );
+                warn!("the memo in {} can't be read, so the daemon doesn't know what was under way: {error}", usual.display());
                 None
             }
         }
-    }
-
-    fn read_journal(&self) -> io::Result<(String, Memo)> {
-        let path = self.folder.join(MEMO);
-        let (bytes, absence) = (fs::read(&path)?, fs::metadata(&path)?.modified()?.elapsed().unwrap_or_default());
-        // The crash may have cut the last line short. Its event has then had no effects.
-        let mut lines = bytes.split_inclusive(|&byte| byte == b'\n').filter(|line| line.ends_with(b"\n"));
-        let boot = String::from_utf8_lossy(lines.next().unwrap_or_default()).into_owned();
-        let entries: Vec<MemoEntry> = lines.map(serde_json::from_slice).collect::<Result<_, _>>()?;
-        Ok((boot, Memo::of(entries, absence).map_err(io::Error::other)?))
     }
 
     pub(super) fn keep(&self, entry: &MemoEntry) {
@@ -126,79 +134,97 @@ impl MemoStore {
 
     /// Removes the memo after a failure to write, because a wrong one is worse than none.
     pub(super) fn discard(&self, error: &io::Error) {
-        // It may never have been written.
-        let _ = fs::remove_file(self.folder.join(MEMO));
-        if !matches!(std::mem::replace(&mut *lock(&self.journal), Journal::Missing(Instant::now())), Journal::Missing(_)) {
-            warn!(
-                "{} can't be written to, so a crash of the daemon would lose the results of operations: {error}",
-                self.folder.display()
-            );
+        match std::mem::replace(&mut *lock(&self.journal), Journal::Missing(Instant::now())) {
+            Journal::Missing(_) => return,
+            // It may be gone already.
+            Journal::Open(file) => drop(fs::remove_file(file.path)),
+            Journal::Unwritten => {}
         }
+        let folder = self.folders[0].display();
+        warn!("{folder} can't be written to, so a crash of the daemon would lose the results of operations: {error}");
     }
 
     fn write(&self, journal: &mut Journal, entry: &MemoEntry) -> io::Result<()> {
         let line = serde_json::to_string(entry)? + "\n";
-        if let MemoEntry::Snapshot(_) = entry {
-            let path = self.folder.join(MEMO);
-            NewFile::with_mode(&path, 0o600)?.write_parts(&[self.boot.as_bytes(), line.as_bytes()], Durability::Visible)?;
-            *journal = Journal::Open(File::options().append(true).open(path)?, ROOM + 2 * line.len());
-        } else if let Journal::Open(file, room) = journal {
-            file.write_all(line.as_bytes())?;
-            *room = room.saturating_sub(line.len());
+        let snapshot = || MemoFile::create(&self.folders, &[self.boot.as_bytes(), line.as_bytes()]);
+        let new = match (entry, &mut *journal) {
+            // A call that is running may lack its record.
+            (MemoEntry::Snapshot(_), Journal::Missing(_)) if self.has_calls() => return Ok(()),
+            (MemoEntry::Snapshot(_), Journal::Open(file)) => file.touch().and_then(|()| snapshot())?,
+            (MemoEntry::Snapshot(_), _) => snapshot()?,
+            (MemoEntry::Changes(..), Journal::Open(file)) => match file.append(&line) {
+                Ok(()) => return Ok(()),
+                Err(_) => file.copy_with(&line, &self.folders)?,
+            },
+            (MemoEntry::Changes(..), _) => return Ok(()),
+        };
+        let path = new.path.clone();
+        match std::mem::replace(journal, Journal::Open(new)) {
+            Journal::Open(old) if old.path != path => fs::remove_file(old.path),
+            _ => Ok(()),
         }
-        Ok(())
     }
 
     fn follow_calls(&self, entry: &MemoEntry) {
         let mut calls = lock(&self.calls);
-        let before: Vec<CallId> = calls.keys().copied().collect();
+        let new = |call, command| LastingCall { command, caller: Caller::This, record: record_in(&self.folders[0], call) };
+        // A call that ends early has no record.
+        let end = |(_, call): (CallId, LastingCall)| drop(fs::remove_file(call.record));
         match entry {
             MemoEntry::Snapshot(memo) => {
-                let caller = |call| calls.get(call).map_or(Caller::This, |&(_, caller)| caller);
-                *calls = memo.state.work.running.iter().map(|(call, command)| (*call, (command.id, caller(call)))).collect();
+                let mut before = std::mem::take(&mut *calls);
+                for (&call, command) in &memo.state.work.running {
+                    calls.insert(call, before.remove(&call).unwrap_or_else(|| new(call, command.id)));
+                }
+                before.into_iter().for_each(end);
             }
             MemoEntry::Changes(notes, _) => notes.iter().for_each(|note| match note {
-                NodeNote::Work(WorkNote::Began(call, command)) => drop(calls.insert(*call, (command.id, Caller::This))),
+                NodeNote::Work(WorkNote::Began(call, command)) => drop(calls.insert(*call, new(*call, command.id))),
                 NodeNote::Work(WorkNote::Reported(report)) => {
-                    calls.retain(|_, (id, _)| !matches!(&report.source, ReportSource::Command(ended) if ended.id == *id));
+                    let ReportSource::Command(ended) = &report.source else { return };
+                    let call = calls.iter().find(|(_, call)| call.command == ended.id).map(|(&call, _)| call);
+                    call.and_then(|call| calls.remove_entry(&call)).into_iter().for_each(end);
                 }
                 _ => {}
             }),
-        }
-        for call in before.into_iter().filter(|call| !calls.contains_key(call)) {
-            // A call that ends early has no record.
-            let _ = fs::remove_file(self.record(call));
         }
     }
 
     pub(super) fn wants_snapshot(&self) -> bool {
         match &*lock(&self.journal) {
             Journal::Unwritten => false,
-            Journal::Open(_, room) => *room == 0,
-            // A call that is running may lack its record.
+            Journal::Open(file) => file.is_long(),
             Journal::Missing(since) => since.elapsed() > REFRESH_INTERVAL && !self.has_calls(),
         }
     }
 
-    /// Lets the next daemon see that this one has run until now.
-    pub(super) fn refresh(&self) {
-        if let Journal::Open(file, _) = &*lock(&self.journal) {
-            // A memo that looks old only leads to more probes.
-            let _ = file.set_modified(SystemTime::now());
+    /// Lets the next daemon see that this one has run until now, and notices if somebody has cleaned the files away.
+    pub(super) fn refresh(&self, settings: &ExecutorSettings) {
+        let touched = if let Journal::Open(file) = &*lock(&self.journal) { file.touch() } else { Ok(()) };
+        if let Err(error) = touched.and_then(|()| fs::metadata(&self.folders[0])) {
+            self.discard(&error);
+            // This is tried again at the next refresh.
+            let _ = folders::restore(settings).and_then(|()| fs::create_dir_all(&self.folders[0]));
         }
-    }
-
-    /// None if the result of the call doesn't have to outlast the daemon.
-    pub(super) fn caller(&self, call: CallId) -> Option<Caller> {
-        lock(&self.calls).get(&call).map(|&(_, caller)| caller)
     }
 
     pub(super) fn has_calls(&self) -> bool {
         !lock(&self.calls).is_empty()
     }
 
-    pub(super) fn record(&self, call: CallId) -> PathBuf {
-        self.folder.join(call.0.to_string())
+    /// None if another daemon has begun the call, or if its result doesn't have to outlast the daemon.
+    pub(super) fn record(&self, call: CallId, caller: Caller) -> Option<PathBuf> {
+        lock(&self.calls).get(&call).filter(|known| known.caller == caller).map(|known| known.record.clone())
+    }
+
+    /// Gives a call that could not be recorded a place in the spare folder.
+    pub(super) fn move_record(&self, call: CallId) -> io::Result<PathBuf> {
+        let record = record_in(&self.folders[1], call);
+        folders::create_private(&self.folders[1])?;
+        if let Some(known) = lock(&self.calls).get_mut(&call) {
+            folders::unless_missing(fs::remove_file(std::mem::replace(&mut known.record, record.clone())))?;
+        }
+        Ok(record)
     }
 }
 

@@ -21,6 +21,7 @@ mod launch;
 #[cfg(feature = "remote")]
 mod local_agents;
 mod lsb;
+mod memo_file;
 mod memo_store;
 mod metadata;
 mod ocf;
@@ -96,6 +97,9 @@ pub struct Executor {
 #[derive(Debug)]
 struct Context {
     settings: ExecutorSettings,
+    /// The folders of agents' logs, and of the records that no memo refers to.
+    logs: PathBuf,
+    records: PathBuf,
     leftovers: Leftovers,
     /// None if the daemon itself is the parent of the agents.
     runner: Option<Runner>,
@@ -142,7 +146,11 @@ impl Executor {
         executor.context.devices.try_lock().map_err(io::Error::other)?.extend(devices.into_iter().flatten());
         let context = Arc::downgrade(&executor.context);
         tokio::spawn(async move {
-            while context.upgrade().inspect(|context| context.memos.iter().for_each(MemoStore::refresh)).is_some() {
+            while context
+                .upgrade()
+                .inspect(|context| context.memos.iter().for_each(|memos| memos.refresh(&context.settings)))
+                .is_some()
+            {
                 sleep(REFRESH_INTERVAL).await;
             }
         });
@@ -164,6 +172,8 @@ impl Executor {
             files: Arc::new(ServiceFiles::new(reader)),
             secrets: KnownSecrets::default(),
             evidence: OnceLock::new(),
+            logs: agent_log::folder(&settings),
+            records: call_record::folder(&settings),
             leftovers,
             runner,
             memos,

@@ -32,7 +32,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretVal
         let metadata = context.metadata.get(settings, &call.agent).await;
         program.arguments = vec![metadata.and_then(|metadata| metadata.reload()).unwrap_or(RELOAD_AGENT).to_owned()];
     }
-    let log = AgentLog::new(settings, call, secrets);
+    let log = AgentLog::new(&context.logs, call, secrets);
     environment::log_to(&mut program.environment, &log);
     let (result, logged) = log.follow(std::pin::pin!(context.run_program(call, program, limits))).await;
     CallOutcome::of_program(result.with_log(&logged), secrets, |status, _| status)

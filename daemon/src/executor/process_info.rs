@@ -61,6 +61,11 @@ impl ProcessInfo {
         Self::read(&format!("/proc/{process}/stat"))
     }
 
+    /// The numbers of all processes.
+    pub(super) fn ids() -> impl Iterator<Item = i32> {
+        fs::read_dir("/proc").into_iter().flatten().filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok())
+    }
+
     /// Reads it for the calling thread.
     pub(super) fn of_this_thread() -> Option<Self> {
         Self::read("/proc/thread-self/stat")

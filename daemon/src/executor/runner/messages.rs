@@ -17,8 +17,16 @@ pub(super) enum Order<Job> {
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Answer {
     pub(super) job: u64,
-    /// None if the runner has started nothing, because it can't write the record.
-    pub(super) result: Option<ProgramResult>,
+    pub(super) result: Result<ProgramResult, NotDone>,
+}
+
+/// Why a job is still to be done.
+#[derive(Debug, Serialize, Deserialize)]
+pub(in crate::executor) enum NotDone {
+    /// No runner has begun it, or it is a check whose runner has died.
+    NoRunner,
+    /// Its record can't be written, for this reason.
+    Unrecorded(String),
 }
 
 pub(super) fn line_of(message: &impl Serialize) -> io::Result<String> {

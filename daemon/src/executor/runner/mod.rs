@@ -8,7 +8,7 @@ mod program;
 mod supervision;
 
 use std::io;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -18,13 +18,16 @@ use tokio::time::timeout;
 use self::messages::{Order, line_of};
 use self::supervision::Request;
 use super::call_limits::CallLimits;
-use super::call_record::Record;
+use super::call_record::{Record, unnoted_agent};
 use super::earlier_calls::{self, LOST_RESULT};
 use super::folders;
 use super::job::Job;
 use super::process::{LAST_WAIT, ProgramResult};
+use super::process_info::{ProcessInfo, Variables, ticks_since_boot};
+use super::process_tree::Process;
 use crate::core::CallEnd;
 
+pub(super) use self::messages::NotDone;
 pub(crate) use self::program::serve;
 
 /// The argument that makes the daemon's program a runner.
@@ -52,11 +55,11 @@ impl Runner {
         runner
     }
 
-    /// Has a job carried out. None if it is still to be done: no runner has begun it, or it is a check whose runner has died.
-    pub(super) async fn run(&self, job: &Job, limits: &CallLimits) -> io::Result<Option<ProgramResult>> {
-        let id = self.last_job.fetch_add(1, Ordering::Relaxed);
+    /// Has a job carried out.
+    pub(super) async fn run(&self, job: &Job, limits: &CallLimits) -> io::Result<Result<ProgramResult, NotDone>> {
+        let (id, sent_at) = (self.last_job.fetch_add(1, Ordering::Relaxed), ticks_since_boot());
         // JSON can't hold a path that is no text.
-        let Ok(order) = line_of(&Order::Run(id, job)) else { return Ok(None) };
+        let Ok(order) = line_of(&Order::Run(id, job)) else { return Ok(Err(NotDone::NoRunner)) };
         let (sender, mut answer) = oneshot::channel();
         self.send(Request { line: order, answer: Some((id, sender)) });
         let answer = tokio::select! {
@@ -77,7 +80,7 @@ impl Runner {
         };
         match answer {
             Ok(result) => Ok(result),
-            Err(_) => after_death(job, limits).await,
+            Err(_) => Ok(Box::pin(after_death(job, sent_at, limits)).await?.ok_or(NotDone::NoRunner)),
         }
     }
 
@@ -88,11 +91,31 @@ impl Runner {
 }
 
 /// What has become of a job whose runner has died.
-async fn after_death(job: &Job, limits: &CallLimits) -> io::Result<Option<ProgramResult>> {
-    let has_begun = Record::read(job.record())?.beginning.is_some();
+async fn after_death(job: &Job, sent_at: u64, limits: &CallLimits) -> io::Result<Option<ProgramResult>> {
+    let is_recorded = Record::read(job.record())?.beginning.is_some();
+    // The record may have had no room, or somebody may have removed it.
+    let unrecorded = if is_recorded { None } else { unnoted_agent(job.record(), sent_at) };
+    let has_begun = is_recorded || unrecorded.is_some() || job.origin.is_lasting && !job.needs_record;
+    earlier_calls::end_agent(unrecorded, job.program.grace).await;
     let result = earlier_calls::result_of(job.record(), job.time, job.program.grace, limits).await?;
     if !job.origin.is_lasting {
         folders::unless_missing(std::fs::remove_file(job.record()))?;
     }
     Ok(result.or_else(|| (has_begun && !job.is_check).then(|| ProgramResult::Refused(LOST_RESULT.to_owned()))))
+}
+
+/// The children of the runners whose files are below a folder.
+pub(super) fn agents_of_runners(folder: &Path) -> Vec<Process> {
+    let is_ours = |id| Variables::of(id).get(PIPES_VARIABLE).is_some_and(|pipes| Path::new(pipes).starts_with(folder));
+    // Any user could give a process that name, and so hold up a resource.
+    let is_runner = |&id: &i32| {
+        ProcessInfo::name(id).as_deref() == Some(NAME)
+            && ProcessInfo::user(id) == Some(rustix::process::getuid().as_raw())
+            && is_ours(id)
+    };
+    let runners: Vec<i32> = ProcessInfo::ids().filter(is_runner).collect();
+    let is_agent = |&id: &i32| {
+        !runners.is_empty() && ProcessInfo::of(id).is_some_and(|info| runners.contains(&info.parent) && !info.is_dead)
+    };
+    ProcessInfo::ids().filter(is_agent).map(|id| Process::with_id(id.cast_unsigned())).collect()
 }

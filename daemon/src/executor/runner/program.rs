@@ -16,7 +16,7 @@ use tokio::time::sleep;
 use super::super::call_limits::CallLimits;
 use super::super::job::Job;
 use super::super::service_pipes;
-use super::messages::{self, Answer, Order};
+use super::messages::{self, Answer, NotDone, Order};
 use super::{NAME, PIPES_VARIABLE};
 
 /// How often to look for pipes to take over, or that the next runner has taken.
@@ -76,13 +76,13 @@ async fn run(id: u64, job: Job, daemon: Pid, cancelled: watch::Receiver<bool>) -
     // The next daemon takes a call without a record for one that never began. So the agent starts only if this daemon has outlived the
     // first note. After a crash, the record's path may even belong to another call.
     let has_daemon = || getppid() == Some(daemon);
-    let result = match has_daemon().then(|| job.begin()) {
-        Some(Ok(record)) if has_daemon() || record.clear().is_err() => {
-            Some(job.run(Some(record), &CallLimits::new(job.time, cancelled)).await)
-        }
-        _ => None,
+    let record = match has_daemon().then(|| job.begin()) {
+        Some(Ok(record)) if has_daemon() || record.clear().is_err() => Some(record),
+        Some(Err(_)) if !job.needs_record && has_daemon() => None,
+        Some(Err(error)) => return Answer { job: id, result: Err(NotDone::Unrecorded(error.to_string())) },
+        _ => return Answer { job: id, result: Err(NotDone::NoRunner) },
     };
-    Answer { job: id, result }
+    Answer { job: id, result: Ok(job.run(record, &CallLimits::new(job.time, cancelled)).await) }
 }
 
 async fn take_over_pipes() {

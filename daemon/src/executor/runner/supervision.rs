@@ -16,14 +16,14 @@ use tracing::warn;
 
 use super::super::launch;
 use super::super::process::{LAST_WAIT, ProgramResult};
-use super::messages::{self, Answer};
+use super::messages::{self, Answer, NotDone};
 use super::{ARGUMENT, NAME, PIPES_VARIABLE};
 
 /// The shortest time between two starts. Meanwhile, the daemon runs its agents itself.
 const PAUSE: Duration = Duration::from_secs(1);
 
 /// It is dropped once the runner is dead.
-type Waiter = oneshot::Sender<Option<ProgramResult>>;
+type Waiter = oneshot::Sender<Result<ProgramResult, NotDone>>;
 
 #[derive(Debug)]
 pub(super) struct Request {
@@ -56,7 +56,7 @@ pub(super) async fn supervise(
         while Instant::now() < next_start
             && let Ok(Some(request)) = timeout_at(next_start, requests.recv()).await
         {
-            drop(request.answer.map(|(_, waiter)| waiter.send(None)));
+            drop(request.answer.map(|(_, waiter)| waiter.send(Err(NotDone::NoRunner))));
         }
     }
 }
