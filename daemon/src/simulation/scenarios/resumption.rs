@@ -1,6 +1,7 @@
 //! What is under way when a daemon crashes, and what only that daemon knows (NODE-51, NODE-54).
 
-use pengine_control::{AgentRequest, Dampening, Lifetime, NodeChange, ResourceChange};
+use pengine::record::Entry;
+use pengine_control::{AgentRequest, Dampening, ExtendedRequest, Lifetime, NodeChange, ResourceChange};
 
 use super::POWER;
 use crate::core::StartState;
@@ -198,4 +199,20 @@ fn changes_during_a_pause_outlast_a_crash_of_the_other_daemons() {
         assert_eq!(values, ["new", "new", "", "newest", ""], "{nodes} nodes, and n2 returns after {return_ms} ms");
         assert_eq!((world.active("vm"), world.fenced()), (vec![2], vec![]));
     }
+}
+
+#[test]
+fn a_paused_node_keeps_the_history_that_a_refresh_drops_until_it_is_back() {
+    let mut world = Site::of(3).running(&format!("{POWER}{GUEST}"));
+    let probes = |world: &World| {
+        world.all_calls.iter().filter(|call| (call.node, &*call.resource, &*call.action) == (1, "vm", "probe")).count()
+    };
+    let before = (probes(&world), outcome(&world));
+    world.crash_daemon(1);
+    world.run_for(300);
+    world.request_extended(2, ExtendedRequest::Refresh { resource: "vm".to_owned(), node: None });
+    world.run_for(300);
+    assert!(Entry::all_below(world.document(2).root()).any(|entry| entry.key() == "vm_start_0"));
+    world.run_for(30_000);
+    assert_eq!((probes(&world), outcome(&world)), (before.0 + 1, before.1));
 }

@@ -348,7 +348,8 @@ impl Core {
     fn next_decision(&self) -> Option<u64> {
         // A new member must be saved in the configuration before it runs anything. Otherwise a cluster that lost all its daemons would not
         // know that this node may run services.
-        if self.configurator.reconciles_nodes() { None } else { self.executor.next_decision(&self.context) }
+        let waits_for_save = self.configurator.reconciles_nodes() || self.configurator.takes_stops_back();
+        if waits_for_save { None } else { self.executor.next_decision(&self.context) }
     }
 
     fn send(&mut self, signal: impl Into<Signal>) {

@@ -20,6 +20,7 @@ use crate::core::executor::demotions::prepare_restart;
 use crate::core::fencing::FencerInput;
 use crate::core::fencing::permission::{may_be_fenced, may_confirm_off};
 use crate::core::journal::{record_outcome, record_request, record_state_before};
+use crate::core::members::restarts::clean_or_postpone;
 use crate::core::members::restarts::end_waits;
 use crate::core::storable::transient_value;
 use crate::core::tickets::{takes_ticket_away, ticket_change};
@@ -81,7 +82,7 @@ fn make_requested_state_change(context: &mut Context, change: StateChange, by: &
             context.tell(FencerInput::DevicesCleanedUp(primitives.clone()));
             return cleanup_changes(context, primitives, node.as_deref())
                 .into_iter()
-                .for_each(|change| context.change_state(change));
+                .for_each(|change| clean_or_postpone(context, change));
         }
         StateChange::Forgotten { primitives, what: Forget::Parameters, .. } => prepare_restart(context, primitives, None),
         _ => {}

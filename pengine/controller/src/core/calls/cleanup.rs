@@ -18,7 +18,7 @@ use crate::core::fencing::FencerInput;
 use crate::core::fencing::failures::failed_fencing;
 use crate::core::fencing::permission::is_lost;
 use crate::core::journal::{record_outcome, record_request, record_state_before};
-use crate::core::members::restarts::paused_nodes;
+use crate::core::members::restarts::{clean_or_postpone, paused_nodes};
 use crate::core::recording::ORIGIN;
 use crate::core::{Answer, Caller, Document, Operation, StateChange};
 use crate::rejection::Rejection;
@@ -79,7 +79,10 @@ pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: 
     let mut nodes = nodes_to_clean(context, node);
     nodes.retain(|node| !is_to_be_fenced(context, node));
     for node in nodes {
-        context.change_state(StateChange::Forgotten { primitives: primitives.clone(), node: Some(node), what: Forget::History });
+        clean_or_postpone(
+            context,
+            StateChange::Forgotten { primitives: primitives.clone(), node: Some(node), what: Forget::History },
+        );
     }
     context.request_decision(&format!("somebody refreshed {resource}"));
     Ok(context.changed())

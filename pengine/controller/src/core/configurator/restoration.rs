@@ -40,6 +40,11 @@ impl Configurator {
         }
     }
 
+    /// Whether the stops of an earlier coordinator's removal are being taken back. A decision would still carry them out.
+    pub(in crate::core) fn takes_stops_back(&self) -> bool {
+        self.current.iter().any(|(pending, _)| matches!(pending.stage, Stage::AfterStops) && pending.address.is_none())
+    }
+
     fn restore(&mut self, context: &mut Context, RemovalUndo { primitives, original, stopping, by }: RemovalUndo) {
         // The earlier coordinator may have made the change in its last moment.
         if primitives.iter().all(|id| context.document.primitives().have(id)) {

@@ -8,13 +8,13 @@ use pengine_control::Happening;
 
 use super::changes::has_unseen_pending_node;
 use super::older_nodes;
-use crate::core::RemoteState;
 use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_transient_attribute, transient_attributes};
 use crate::core::change::records::WATCHDOG;
 use crate::core::context::Context;
 use crate::core::journal::record_crash;
 use crate::core::shared::{DaemonRestart, Deadline, KeptState, RestartStage, SharedChange};
 use crate::core::status_change::{StatusChange, is_down, node_state, node_states};
+use crate::core::{RemoteState, StateChange};
 use crate::verdict::TERMINATE;
 
 /// How long to wait, unless `daemon-restart-timeout` is set.
@@ -52,12 +52,13 @@ fn await_daemon(context: &mut Context, node: &str, wait_ms: u32, kept: KeptState
         (text, RestartStage::Awaited { until, boot: boot_of(context, node), kept })
     };
     context.publish(Happening::Warning { text });
-    context.share(SharedChange::Restart { node: node.to_owned(), restart: DaemonRestart { crashes, stage } });
+    change_restart(context, node, |restart| (restart.crashes, restart.stage) = (crashes, stage));
 }
 
 /// Follows a change of the members in the waits for daemons.
 pub(super) fn review_waits(context: &mut Context) {
     older_nodes::welcome_daemons(context);
+    make_postponed_changes(context);
     for node in nodes_where(context, |stage| matches!(stage, RestartStage::Awaited { .. })) {
         if context.members.online().has(&node) {
             set_stage(context, &node, RestartStage::Over);
@@ -66,6 +67,37 @@ pub(super) fn review_waits(context: &mut Context) {
             set_transient_attribute(context, &node, AWAITED_DAEMON, Some("true"));
             record_crash(context);
         }
+    }
+}
+
+/// Makes a change of a cleanup or a refresh. A paused node loses a history only when it is back and can be probed. If it stays away,
+/// that history is the only evidence of what it runs.
+pub(in crate::core) fn clean_or_postpone(context: &mut Context, change: StateChange) {
+    match &change {
+        StateChange::Forgotten { primitives, node: Some(node), .. } if paused_nodes(context).contains(node.as_str()) => {
+            for resource in primitives.iter().cloned() {
+                context.change_state(StateChange::FailuresForgotten { resource, node: Some(node.clone()) });
+            }
+            let host = context.remote(node).and_then(RemoteState::host).unwrap_or(node).to_owned();
+            change_restart(context, &host, |restart| restart.postponed.push(change));
+        }
+        _ => context.change_state(change),
+    }
+}
+
+fn make_postponed_changes(context: &mut Context) {
+    for (host, restart) in context.shared.restarts.clone() {
+        if restart.postponed.is_empty() || !context.members.online().has(&host) {
+            continue;
+        }
+        for change in restart.postponed {
+            // A remote node that has got another host meanwhile was probed by that one.
+            let is_here = |node: &str| node == host || context.host_of(node) == Some(&host);
+            if matches!(&change, StateChange::Forgotten { node: Some(node), .. } if is_here(node)) {
+                context.change_state(change);
+            }
+        }
+        change_restart(context, &host, |restart| restart.postponed.clear());
     }
 }
 
@@ -151,6 +183,12 @@ pub(super) fn set_stage(context: &mut Context, node: &str, stage: RestartStage) 
     if !matches!(stage, RestartStage::Awaited { .. }) && newest_attribute(context, node, AWAITED_DAEMON).is_some() {
         set_transient_attribute(context, node, AWAITED_DAEMON, None);
     }
-    let crashes = context.shared.restarts.get(node).map(|restart| restart.crashes.clone()).unwrap_or_default();
-    context.share(SharedChange::Restart { node: node.to_owned(), restart: DaemonRestart { crashes, stage } });
+    change_restart(context, node, |restart| restart.stage = stage);
+}
+
+fn change_restart(context: &mut Context, node: &str, change: impl FnOnce(&mut DaemonRestart)) {
+    let first = || DaemonRestart { crashes: Vec::new(), stage: RestartStage::Over, postponed: Vec::new() };
+    let mut restart = context.shared.restarts.get(node).cloned().unwrap_or_else(first);
+    change(&mut restart);
+    context.share(SharedChange::Restart { node: node.to_owned(), restart });
 }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::Deadline;
+use crate::core::StateChange;
 
 /// How many of a node's reports have gone into its state.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,6 +22,9 @@ pub struct DaemonRestart {
     /// When the recent ones were, in seconds since the epoch.
     pub(crate) crashes: Vec<i64>,
     pub(crate) stage: RestartStage,
+    /// The changes that wait for the node's return.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) postponed: Vec<StateChange>,
 }
 
 /// How far the recovery from the last crash has come.

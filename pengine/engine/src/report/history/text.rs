@@ -110,7 +110,7 @@ impl Reason {
             Self::Crash { node, is_back: false } => format!("the cluster waits for the daemon of {node}, which has exited"),
             Self::Crash { node, is_back: true } => format!("the daemon of {node} has restarted, and the cluster probes the node"),
             Self::Probed { nodes } => {
-                format!("the probes after the restart of the daemon on {} have finished", listed(nodes, ", "))
+                format!("the cluster goes on after the restart of the daemon on {}", listed(nodes, ", "))
             }
             Self::Erased { resources, nodes, may_be_refresh } => {
                 let resources = resources.as_ref().map_or_else(|| "all resources".to_owned(), |some| listed(some, ", "));

@@ -7,7 +7,7 @@ use super::{Chain, Fact, FailureNote, NodeEvent};
 use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_state_attribute, state_reading};
 use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
-use crate::analysis::record::Entry;
+use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
 use crate::cib::ElementRef;
 use crate::model::{Cluster, NodeId, ResourceId, Role};
 use crate::read::history::matching::base_name;
@@ -93,7 +93,8 @@ impl ExplainContext<'_, '_> {
             |chain: &Chain| matches!(&chain.fact, Fact::Node { node: lost, event: NodeEvent::Lost } if *lost == node.name);
         let is_explained = interrupted.iter().any(|one| matches!(one, Observation::Interrupted { reading: Some(_), .. }));
         found.extend(interrupted);
-        if chains.iter().any(is_lost) && !node.is_remote_kind() && !is_explained {
+        let is_paused = || nodes_with_attribute(self.run.cib, AWAITED_DAEMON).contains(&node.name);
+        if chains.iter().any(is_lost) && !node.is_remote_kind() && !is_explained && !is_paused() {
             found.push(Observation::LostToken { node: node.name.clone() });
         }
         found.extend(self.absence(id).into_iter().chain(self.failed_devices(id)));
