@@ -366,7 +366,10 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
 
     /// Publishes an event to the log, to the service manager and to followers.
     fn publish(&self, event: ClusterEvent) {
-        event_log::log(&event.what);
+        match self.parts.node.coordinating_core() {
+            Some(_) => event_log::log(&event.what),
+            None => event_log::log_as_member(&event.what),
+        }
         if let Some(line) = event_log::status(&event.what) {
             self.parts.notifier.status(&line);
         }

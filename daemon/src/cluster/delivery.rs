@@ -12,7 +12,7 @@ use crate::node::NodeEffect;
 impl ClusterNode {
     /// A part of a message was delivered.
     pub(super) fn handle_part(&mut self, from: NodeId, part: &[u8]) {
-        let reader = Reader { node: &self.settings.node, is_coordinator: self.coordinator.is_some() };
+        let reader = Reader { id: self.id, node: &self.settings.node, is_coordinator: self.coordinator.is_some() };
         match self.assembly.take(from, part, reader) {
             Ok(Some(batch)) => self.handle_batch(from, batch),
             Ok(None) => {}

@@ -47,6 +47,9 @@ struct OpenRequest {
     until_ms: Option<u64>,
     /// This node has accepted the update itself. It still has to reach the coordinator.
     is_accepted: bool,
+    /// It reads the whole CIB, which would travel to all nodes. So only a small section is asked for, and when that arrives, this
+    /// node's copy is as new as the coordinator's.
+    awaits_copy: bool,
 }
 
 impl Requests {
@@ -75,6 +78,7 @@ impl Requests {
                     has_seen_save: false,
                     until_ms: None,
                     is_accepted: true,
+                    awaits_copy: false,
                 },
             );
         }
@@ -142,9 +146,7 @@ impl ClusterNode {
                     && !self.lacks_inherited_state()
                     && self.requests.open.values().all(|open| !open.is_accepted) =>
             {
-                let document = self.replica.document();
-                let reply = Reply::Cib { xml: write_xml(document.cib().root()), version: document.version() };
-                return self.effects.push(NodeEffect::Reply(request, reply));
+                return self.effects.push(NodeEffect::Reply(request, self.copy_of_cib()));
             }
             Ask::Fence(_) => source.details.key = Some(format!("{} {}", self.settings.run_id, request.0)),
             _ => {}
@@ -153,7 +155,9 @@ impl ClusterNode {
         let now_ms = self.now.monotonic_ms;
         let since_ms = *self.requests.waiting_since_ms.get_or_insert(now_ms);
         let until_ms = self.patience_ms(&call.what).map(|patience_ms| now_ms.max(since_ms + patience_ms));
+        let is_whole_cib = matches!((&call.what, &what), (Ask::Cib { section: None }, Request::Cib { .. }));
         let open = OpenRequest {
+            awaits_copy: is_whole_cib && call.by.limited.is_none() && self.capabilities.keeps_states(),
             address,
             call,
             released: (source, what),
@@ -189,13 +193,14 @@ impl ClusterNode {
 
     /// Sends an open request to the coordinator, if all nodes of the term support it.
     fn send_request(&mut self, request: RequestId) {
-        let Some(OpenRequest { call, released, .. }) = self.requests.open.get(&request) else { return };
+        let Some(OpenRequest { call, released, awaits_copy, .. }) = self.requests.open.get(&request) else { return };
         let (RequestSource { limited: by, author, details, .. }, what) = released.clone();
         if self.capabilities.understand(call, call.by.limited.is_some() && acls_are_enabled(self.replica.document().cib())) {
             if details != RequestDetails::default() {
                 self.outgoing.supplement(Supplement::Request(details));
             }
             self.requests.undelivered_since_ms.get_or_insert(self.now.monotonic_ms);
+            let what = if *awaits_copy { Request::Cib { section: Some("crm_config".to_owned()) } } else { what };
             return self.outgoing.push(Message::Request { request, what: Box::new(what), by, author });
         }
         self.requests.open.remove(&request);
@@ -203,6 +208,11 @@ impl ClusterNode {
         let reply = self.local_copy().answer(self.now, by.as_ref(), &what, reason).filter(|_| details.extended.is_none());
         let refusal = || Reply::Refused(Refusal::Invalid { reason: format!("{reason}; update it first") });
         self.effects.push(NodeEffect::Reply(request, reply.unwrap_or_else(refusal)));
+    }
+
+    fn copy_of_cib(&self) -> Reply {
+        let document = self.replica.document();
+        Reply::Cib { xml: write_xml(document.cib().root()), version: document.version() }
     }
 
     fn local_copy(&self) -> LocalCopy<'_> {
@@ -279,11 +289,14 @@ impl ClusterNode {
 
     /// Handles an answer of the coordinator.
     pub(super) fn handle_reply(&mut self, request: RequestId, reply: Reply) {
-        if self.requests.open.remove(&request).is_none_or(|open| open.is_accepted) {
-            return;
-        }
+        let Some(open) = self.requests.open.remove(&request).filter(|open| !open.is_accepted) else { return };
         let node = &self.settings.node;
         let reply = match reply {
+            Reply::Cib { version, .. } if open.awaits_copy && version == self.replica.document().version() => self.copy_of_cib(),
+            _ if open.awaits_copy => {
+                self.requests.open.insert(request, OpenRequest { awaits_copy: false, ..open });
+                return self.send_request(request);
+            }
             Reply::Status(mut status) => {
                 status.local_node.clone_from(node);
                 Reply::Status(status)

@@ -66,6 +66,7 @@ impl JoinDetails {
 /// The node that reads a batch.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Reader<'n> {
+    pub(super) id: NodeId,
     pub(super) node: &'n str,
     pub(super) is_coordinator: bool,
 }
@@ -75,6 +76,9 @@ impl Reader<'_> {
     fn skips(self, message: &str) -> bool {
         if message.starts_with(r#"{"Found":"#) {
             return !self.is_coordinator;
+        }
+        if let Some(rest) = message.strip_prefix(r#"{"Reply":{"to":"#) {
+            return rest.split(',').next().and_then(|to| to.parse().ok()).is_some_and(|to| NodeId(to) != self.id);
         }
         let after_id =
             message.strip_prefix(r#"{"Order":{"id":"#).map(|rest| rest.trim_start_matches(|digit: char| digit.is_ascii_digit()));
@@ -193,7 +197,8 @@ mod tests {
         ["a", "ab", "a\"b"].into_iter().for_each(|node| envelope.push(Message::Command(Box::new(command(node)))));
         envelope.push(Message::WorkerReport(Box::new(report)));
         let kept = |node, is_coordinator| {
-            let read = Envelope::read(&serde_json::to_vec(&envelope).unwrap(), Reader { node, is_coordinator }).unwrap();
+            let read =
+                Envelope::read(&serde_json::to_vec(&envelope).unwrap(), Reader { id: NodeId(1), node, is_coordinator }).unwrap();
             read.messages.iter().zip(&envelope.messages).map(|(read, sent)| read == sent).collect::<Vec<_>>()
         };
         assert_eq!((kept("a", false), kept("a\"b", true)), (vec![true, false, true, false], vec![false, false, true, true]));

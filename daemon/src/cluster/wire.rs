@@ -50,6 +50,10 @@ impl Assembly {
     /// What was sent is no message of this protocol.
     pub(super) fn take(&mut self, from: NodeId, part: &[u8], reader: Reader<'_>) -> Result<Option<Envelope>, serde_json::Error> {
         let Some((flags, chunk)) = part.split_first() else { return Ok(None) };
+        if *flags == FIRST | LAST {
+            self.begun.remove(&from);
+            return Envelope::read(chunk, reader).map(Some);
+        }
         if flags & FIRST != 0 {
             self.begun.insert(from, Vec::new());
         }
@@ -79,7 +83,7 @@ mod tests {
     use super::super::{Message, Term};
     use super::*;
 
-    const READER: Reader<'_> = Reader { node: "alice", is_coordinator: false };
+    const READER: Reader<'_> = Reader { id: NodeId(1), node: "alice", is_coordinator: false };
 
     fn batch(text: &str) -> Envelope {
         let mut batch = Envelope::default();

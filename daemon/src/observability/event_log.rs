@@ -1,5 +1,6 @@
 //! Describes events for the log and for the service manager.
 
+use pengine::history::LoggedOperation;
 use pengine::report::exit_text;
 use pengine_control::Happening;
 use tracing::{debug, info, warn};
@@ -20,6 +21,17 @@ pub fn log(happening: &Happening) {
         Happening::Warning { text } => warn!("{text}"),
         Happening::Stopping { leave_running: true } => info!("ends, and leaves running what runs"),
         Happening::Stopping { leave_running: false } => info!("stops what runs, and ends"),
+    }
+}
+
+/// Logs an event on a node that isn't the coordinator. There is a probe for each resource on each node, and most find nothing.
+pub(crate) fn log_as_member(happening: &Happening) {
+    let is_probe = |key| LoggedOperation::beginning(key, String::new()).is_some_and(|begun| begun.operation == "monitor");
+    match happening {
+        Happening::Succeeded { key, node, took_ms } if is_probe(key) => {
+            debug!(operation = key, node, took_ms, "{} succeeded", subject(key, node))
+        }
+        _ => log(happening),
     }
 }
 

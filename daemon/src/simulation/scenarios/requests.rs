@@ -517,3 +517,17 @@ fn a_fencing_that_has_to_wait_says_that_it_will_cost_the_quorum() {
     );
     assert!(problems.iter().all(|problem| !problem.text.contains("powered off")), "{problems:?}");
 }
+
+#[test]
+fn the_whole_cib_from_the_copy_has_what_the_node_has_asked_for_before() {
+    let mut world = Site::of(3).running(&format!("{POWER}primitive web Dummy op monitor interval=10s"));
+    for node in world.nodes() {
+        let value = format!("set-on-{node}");
+        world.request(node, Request::Agent(attribute_update("mark", Some(&value), Lifetime::Reboot, false, None)));
+        let Reply::Cib { xml, .. } = world.ask(node, Request::Cib { section: None }) else { panic!("no CIB") };
+        assert!(xml.contains(&value));
+        world.run_for(1_000);
+        let core = world.daemon(world.coordinators()[0]).unwrap().node.coordinating_core().unwrap();
+        assert_eq!(world.document(node).to_xml(), core.document().cib().to_xml());
+    }
+}
