@@ -27,10 +27,9 @@ HOMES = {"a": "n1", "b": "n2", "c": "n3"}
 
 def steps(c):
     def is_idle():
-        return "S_IDLE" in c.run("n1", f"crmadmin -S {coordinator}")
+        return "S_IDLE" in c.run("n1", f"crmadmin -S {c.coordinator_first()[0]}")
 
     c.start()
-    coordinator = c.coordinator_first()[0]
     for service, node in HOMES.items():
         c.hold(node, service, "start")
     c.run("n1", "crm_attribute --name stop-all-resources --update false")

@@ -11,6 +11,7 @@ from rig import server
 NOT_UNDER_PACEMAKER = "Pacemaker waits for the next monitor"
 NODES = 1
 AGENTS = server.AGENTS
+CANNOT_BEAR = {"crash": "the next daemon runs each monitor at once"}
 CONFIG = """
 node 1: n1
 property stonith-enabled=false

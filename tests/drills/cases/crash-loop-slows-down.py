@@ -16,6 +16,7 @@ AGENTS = server.AGENTS | {
 exec /usr/lib/ocf/resource.d/drill/Server "$@"
 """
 }
+CANNOT_BEAR = {"crash": "a new term begins the delays between restarts anew"}
 CONFIG = """
 node 1: n1
 node 2: n2

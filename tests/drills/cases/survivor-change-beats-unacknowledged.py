@@ -8,6 +8,7 @@ Right result: the peer's change is still there.
 NODES = 2
 TOKEN = 15
 NOT_UNDER_PACEMAKER = "it uses commands of pengine"
+CANNOT_BEAR = {"crash": "it has to know which node is the coordinator"}
 CONFIG = """
 node 1: n1
 node 2: n2

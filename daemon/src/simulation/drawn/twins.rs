@@ -22,6 +22,8 @@ const LIVES: u64 = 160;
 const PAUSE_MS: u64 = 1_000;
 /// How many twins with other times are tried.
 const TIMINGS: u64 = 24;
+/// How long it takes from a result to the beginning of the next operation, in milliseconds.
+const COMMAND_MS: u64 = 4;
 /// For how long after the last event a crash may come, in milliseconds.
 const WINDOW_MS: u64 = 25_000;
 
@@ -86,6 +88,7 @@ enum Pause {
     Crash,
 }
 
+#[derive(Clone)]
 struct Twins {
     world: World,
     victims: Vec<u32>,
@@ -172,7 +175,13 @@ fn live(seed: u64) {
     let moments = if others.is_empty() || (!waits.is_empty() && life.chance.bool()) { waits } else { others };
     let Some((steps, is_wait)) = life.chance.choice(moments) else { return count(&EXCUSED) };
     let end_ms = life.world.now + WINDOW_MS;
-    (0..steps).for_each(|_| life.world.take(life.world.next_step(end_ms).unwrap()));
+    let beginning = life.world.clone();
+    let after = |steps: usize| {
+        let mut world = beginning.clone();
+        (0..steps).for_each(|_| world.take(world.next_step(end_ms).unwrap()));
+        world
+    };
+    life.world = after(steps);
     let (candidates, all_may_crash) = candidates(&life.world);
     let Some(victim) = life.chance.choice(candidates) else { return count(&EXCUSED) };
     let victims = if all_may_crash && life.chance.u8(..5) == 0 { life.world.nodes().collect() } else { vec![victim] };
@@ -194,7 +203,11 @@ fn live(seed: u64) {
         return count(&DELAYED);
     }
     // For example, the instance that sets its score first is promoted.
-    let is_race = (1..=TIMINGS).filter_map(|timing| twins.live(Pause::Wait(Some(timing))).0).any(|twin| equals(&twin));
+    let has_race =
+        |twins: &Twins| (0..=TIMINGS).filter_map(|timing| twins.live(Pause::Wait(Some(timing))).0).any(|twin| equals(&twin));
+    // A crash loses the commands that have not begun. A twin lacks them only if it begins to wait before they are given.
+    let mut earlier = (0..steps).rev().map(after).take_while(|world| world.now + COMMAND_MS >= twins.world.now);
+    let is_race = has_race(&twins) || earlier.any(|world| has_race(&Twins { world, ..twins.clone() }));
     let differences = crashed.map(|crashed| crashed.differences_from(&delayed));
     assert!(is_race, "NODE-51: in life {seed}, a crash on {:?} leads to {differences:?}", twins.victims);
     count(&RACING);

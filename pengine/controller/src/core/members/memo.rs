@@ -25,6 +25,8 @@ pub struct NodeMemo {
     /// After the replay: the attributes of all nodes whose daemons could continue.
     copies: BTreeMap<String, AttributeCopy>,
     progress: Progress,
+    /// The fence devices that were started when a refresh or a cleanup last dropped a history.
+    devices: Vec<String>,
     pub(super) shared: SharedState,
     pub work: WorkMemo,
     /// The node was without a daemon for so long that people may have started services by hand.
@@ -89,6 +91,9 @@ impl NodeMemo {
         for note in notes {
             match note {
                 NodeNote::State(change) => {
+                    if change.forgets_history_on(node) {
+                        self.devices = self.recorded_devices(node, &document);
+                    }
                     document.apply(&change);
                     if let StateChange::RecurringCancelled { node: there, key } = change
                         && there == node
@@ -130,16 +135,20 @@ impl NodeMemo {
     /// The snapshot is damaged.
     pub fn started_devices(&self, node: &str) -> Result<Vec<String>, CibError> {
         let document = self.document()?;
-        let is_device = |class: &str| AgentClass::from_name(class) == Some(AgentClass::Stonith);
-        let histories = node_state(document.cib(), node).into_iter().flat_map(histories_in);
-        let started = histories.filter(|&history| history.attr("class").is_some_and(is_device) && !ends_stopped(history));
-        let mut devices: Vec<String> = started.filter_map(ElementRef::id).map(str::to_owned).collect();
+        let mut devices = self.recorded_devices(node, &document);
         let ended = self.work.open_commands(0).filter_map(|command| command.operation());
         for operation in ended.filter(|operation| is_device(&operation.class)) {
             devices.retain(|device| *device != operation.resource);
             devices.extend((operation.action != "stop").then(|| operation.resource.clone()));
         }
         Ok(devices)
+    }
+
+    fn recorded_devices(&self, node: &str, document: &Document) -> Vec<String> {
+        let histories = node_state(document.cib(), node).into_iter().flat_map(histories_in);
+        let started = histories.filter(|&history| history.attr("class").is_some_and(is_device) && !ends_stopped(history));
+        let unprobed = self.devices.iter().filter(|device| document.history(node, device).is_none());
+        started.filter_map(ElementRef::id).map(str::to_owned).chain(unprobed.cloned()).collect()
     }
 
     /// Adds what the shared state of a cluster lacks about the node and its remote nodes.
@@ -170,6 +179,10 @@ impl NodeMemo {
             shared.stop_order.clone_from(&self.shared.stop_order);
         }
     }
+}
+
+fn is_device(class: &str) -> bool {
+    AgentClass::from_name(class) == Some(AgentClass::Stonith)
 }
 
 fn states_of(node: &str, document: &Document, is_wanted: impl Fn(&RemoteState<'_>) -> bool) -> BTreeMap<String, String> {

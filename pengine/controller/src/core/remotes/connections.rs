@@ -159,14 +159,15 @@ fn set_host(context: &mut Context, operation: &Operation, greeting: Option<&Gree
 fn moved(context: &mut Context, operation: &Operation, result: &CallResult) {
     let node = &operation.resource;
     set_host(context, operation, Greeting::in_result(result).as_ref());
-    cancel_monitors(context, node);
+    cancel_monitors(context, node, &[]);
     context.decide_after(0, &format!("the connection to {node} has moved"));
 }
 
-/// The monitors of a remote node end with its channel.
-fn cancel_monitors(context: &mut Context, node: &str) {
+/// The monitors of a remote node end with its channel. The history goes on listing those that are resumed.
+fn cancel_monitors(context: &mut Context, node: &str, resumed: &[Operation]) {
+    let resumed: Vec<RecurringKey> = resumed.iter().filter_map(Operation::recurring_key).collect();
     let histories = histories_on(context, node).filter_map(|history| Some(RecurringKey::all_in(history, history.id()?)));
-    for key in histories.flatten().collect::<Vec<_>>() {
+    for key in histories.flatten().filter(|key| !resumed.contains(key)).collect::<Vec<_>>() {
         context.change_state(StateChange::RecurringCancelled { node: node.to_owned(), key });
     }
 }
@@ -212,9 +213,9 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     if !names.is_empty() {
         context.change_state(StateChange::HistoriesRemoved { node: node.clone(), names });
     }
-    cancel_monitors(context, node);
+    cancel_monitors(context, node, &monitors);
     for monitor in monitors {
-        context.command(operation.node.clone(), Work::Operation(Box::new(monitor)), Some(Purpose::Earlier));
+        context.command(operation.node.clone(), Work::Operation(Box::new(monitor)), None);
     }
     if context.shared.remotes.instances_on(node).next().is_some() {
         context.share(SharedChange::Remotes(RemotesChange::Probing { node: node.clone(), is_on: true }));

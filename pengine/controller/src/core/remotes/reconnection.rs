@@ -39,7 +39,8 @@ pub(super) fn track_monitor(context: &mut Context, operation: &Operation, result
     let may_continue = || context.host_of(&operation.node).is_some_and(|host| context.shared.reports.contains_key(host));
     if operation.interval_ms > 0 && context.is_remote(&operation.node) && operation.is_expected(result) && may_continue() {
         let mut monitor = Box::new(operation.clone());
-        monitor.parameters.remove(START_DELAY);
+        // With the shortest delay it resumes at once, and no decision waits for its result.
+        monitor.parameters.insert(START_DELAY.to_owned(), "1".to_owned());
         context.share(SharedChange::Remotes(RemotesChange::Monitor(monitor)));
     }
 }
