@@ -4,11 +4,13 @@ use std::fs::{File, OpenOptions};
 use std::io::{self, Write as _};
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::Path;
-use std::sync::mpsc::{self, Receiver, RecvTimeoutError, SyncSender};
+use std::sync::Arc;
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::time::{Duration, Instant};
 
 use pengine::history::LogEntry;
 use pengine_host::pacemaker::{ACTION_LOG_PREFIX, ACTION_LOG_SUFFIX, action_log_folder};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::warn;
 
@@ -27,22 +29,30 @@ const SYNC_DELAY: Duration = Duration::from_secs(1);
 /// How long the later entries of a burst wait for each other. Waking the thread for each costs more than writing it.
 const GATHERING: Duration = Duration::from_millis(20);
 
+/// Entries with their place in the queue. A bounded channel would allocate all its places in advance.
+type Batch = (Vec<LogEntry>, OwnedSemaphorePermit);
+
 /// Writes in a thread beside the event loop.
 #[derive(Debug)]
 pub(crate) struct ActionLogWriter {
-    batches: SyncSender<Vec<LogEntry>>,
+    batches: Sender<Batch>,
+    places: Arc<Semaphore>,
     writing: JoinHandle<()>,
 }
 
 impl ActionLogWriter {
     pub(crate) fn start(inputs: &Path) -> Self {
         let folder = action_log_folder(inputs);
-        let (batches, waiting) = mpsc::sync_channel(MOST_WAITING);
-        Self { batches, writing: spawn_blocking(move || write_all(&folder, &waiting)) }
+        let (batches, waiting) = mpsc::channel();
+        Self {
+            batches,
+            places: Arc::new(Semaphore::new(MOST_WAITING)),
+            writing: spawn_blocking(move || write_all(&folder, &waiting)),
+        }
     }
 
     pub(crate) fn append(&self, entries: Vec<LogEntry>) {
-        if self.batches.try_send(entries).is_err() {
+        if !Arc::clone(&self.places).try_acquire_owned().is_ok_and(|place| self.batches.send((entries, place)).is_ok()) {
             warn!("some actions are missing from the action log, because the disk is too slow");
         }
     }
@@ -54,13 +64,13 @@ impl ActionLogWriter {
     }
 }
 
-fn write_all(folder: &Path, waiting: &Receiver<Vec<LogEntry>>) {
+fn write_all(folder: &Path, waiting: &Receiver<Batch>) {
     let (mut unwritten, mut is_failing) = (Vec::new(), false);
     loop {
         let next =
             if unwritten.is_empty() { waiting.recv().map_err(RecvTimeoutError::from) } else { waiting.recv_timeout(SYNC_DELAY) };
-        let is_last = next == Err(RecvTimeoutError::Disconnected);
-        unwritten.extend(next.into_iter().flatten());
+        let is_last = matches!(next, Err(RecvTimeoutError::Disconnected));
+        unwritten.extend(next.into_iter().flat_map(|(entries, _)| entries));
         let result =
             if unwritten.is_empty() { Ok(()) } else { write_until(folder, &mut unwritten, waiting, Instant::now() + SYNC_DELAY) };
         if let (Err(error), false) = (&result, is_failing) {
@@ -75,7 +85,7 @@ fn write_all(folder: &Path, waiting: &Receiver<Vec<LogEntry>>) {
 }
 
 /// Writes some entries and what comes until a time, and syncs that. The file is opened each time, because somebody may have deleted it.
-fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<Vec<LogEntry>>, end: Instant) -> io::Result<()> {
+fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<Batch>, end: Instant) -> io::Result<()> {
     if !folder.try_exists()? {
         folder::create(folder, folder::Access::Owner)?;
     }
@@ -93,7 +103,8 @@ fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<
         match end.checked_duration_since(Instant::now()).map(|left| waiting.recv_timeout(left)) {
             Some(Ok(next)) => {
                 std::thread::sleep(GATHERING);
-                unwritten.extend(std::iter::once(next).chain(waiting.try_iter().take(MOST_WAITING)).flatten());
+                unwritten
+                    .extend(std::iter::once(next).chain(waiting.try_iter().take(MOST_WAITING)).flat_map(|(entries, _)| entries));
             }
             Some(Err(RecvTimeoutError::Timeout | RecvTimeoutError::Disconnected)) | None => return file.sync_data(),
         }

@@ -41,7 +41,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretVal
 /// Finds an agent.
 pub(super) fn find(settings: &ExecutorSettings, agent: &Agent) -> Option<Place> {
     let path = settings.program(agent)?;
-    let root = settings.folders().ocf_root_for(&path)?.to_owned();
+    let root = settings.ocf_folders().ocf_root_for(&path)?.to_owned();
     Some(Place { path, root })
 }
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 use pengine_host::agents::{self, AgentFolders};
 use rustix::process::geteuid;
 
-use crate::core::Agent;
+use crate::core::{Agent, AgentClass};
 
 /// Where agents are, and how they run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -99,8 +99,7 @@ impl ExecutorSettings {
 
     /// The folders in which agents are searched. Systemd finds its units itself.
     pub(super) fn folders(&self) -> AgentFolders {
-        let mut folders = AgentFolders::default();
-        folders.ocf_roots.clone_from(&self.ocf_roots);
+        let mut folders = self.ocf_folders();
         folders.programs.clone_from(&self.search_path);
         folders.init_scripts.push(self.init_directory.clone());
         folders.heartbeat.push(self.legacy_directory.clone());
@@ -109,7 +108,15 @@ impl ExecutorSettings {
 
     /// The program of an agent.
     pub(super) fn program(&self, agent: &Agent) -> Option<PathBuf> {
-        self.folders().locate(agents::Agent::new(agent.class.of_engine().into(), agent.provider.as_deref(), &agent.name))
+        let folders = if agent.class == AgentClass::Ocf { self.ocf_folders() } else { self.folders() };
+        folders.locate(agents::Agent::new(agent.class.of_engine().into(), agent.provider.as_deref(), &agent.name))
+    }
+
+    /// The folders of OCF agents alone. Each call needs them several times.
+    pub(super) fn ocf_folders(&self) -> AgentFolders {
+        let mut folders = AgentFolders::default();
+        folders.ocf_roots.clone_from(&self.ocf_roots);
+        folders
     }
 }
 

@@ -1,8 +1,24 @@
 //! Reads values from corosync's map. Only a key that doesn't exist is missing; all other errors are passed on.
 
+use std::cell::Cell;
 use std::str::FromStr;
 
 use rust_corosync::{CsError, cmap};
+
+thread_local! {
+    static SPARE: Cell<Option<cmap::Handle>> = const { Cell::new(None) };
+}
+
+/// Connects to the map, unless the spare connection still works.
+pub(super) fn connect() -> Result<cmap::Handle, CsError> {
+    SPARE.take().filter(|spare| text(spare, "totem.version").is_ok()).map_or_else(|| cmap::initialize(cmap::Map::Icmap), Ok)
+}
+
+/// Keeps a connection for its next user. Once the large buffer of one is freed, glibc takes the later ones from the heap, which costs
+/// the daemon a megabyte for good.
+pub(super) fn keep(connection: cmap::Handle) {
+    SPARE.set(Some(connection));
+}
 
 /// The value of a key as text. An empty text is treated as missing.
 pub(super) fn text(map: &cmap::Handle, key: &str) -> Result<Option<String>, CsError> {

@@ -139,7 +139,7 @@ impl Corosync {
     /// Whether corosync runs, even if it is busy.
     #[must_use]
     pub fn is_running() -> bool {
-        matches!(cmap::initialize(cmap::Map::Icmap), Ok(_) | Err(CsError::CsErrTryAgain))
+        matches!(map::connect().map(map::keep), Ok(()) | Err(CsError::CsErrTryAgain))
     }
 
     /// How corosync is set up at present.
@@ -154,7 +154,7 @@ impl Corosync {
     ///
     /// It doesn't answer.
     pub fn find() -> Result<Self, CorosyncError> {
-        let map = retry(|| cmap::initialize(cmap::Map::Icmap)).map_err(CorosyncError::Unreachable)?;
+        let map = retry(map::connect).map_err(CorosyncError::Unreachable)?;
         let refused = |source| CorosyncError::Refused { what: "ask for this node's number", source };
         let id = retry(|| map::number(&map, "runtime.votequorum.this_node_id")).map_err(refused)?;
         let id = id.map(NodeId).ok_or(CorosyncError::Refused {
@@ -164,6 +164,7 @@ impl Corosync {
         let listed = retry(|| nodes::read(&map)).map_err(unreadable)?;
         let (name, host) =
             listed.into_iter().find(|node| node.id == Some(id)).map_or((None, None), |node| (node.name, node.host));
+        map::keep(map);
         Ok(Self { id, name, host })
     }
 
@@ -229,7 +230,7 @@ impl Corosync {
             retry(|| quorum::initialize(&quorum::ModelData::ModelV1(callbacks), 0)).map_err(CorosyncError::Unreachable)?;
         retry(|| quorum::trackstart(&count, TrackFlags::Changes))
             .map_err(|source| CorosyncError::Refused { what: "follow quorum", source })?;
-        let map = retry(|| cmap::initialize(cmap::Map::Icmap)).map_err(CorosyncError::Unreachable)?;
+        let map = retry(map::connect).map_err(CorosyncError::Unreachable)?;
         // The library mixes up the old and the new value, so the listener reads the key itself.
         let callback =
             cmap::NotifyCallback { notify_fn: Some(|_, _, _, _, _, _, _| push_event(CorosyncEvent::ConfigurationRead)) };

@@ -27,7 +27,7 @@ impl StateReader {
             nodelist_notification_fn: None,
             expectedvotes_notification_fn: None,
         };
-        Ok(Self { id, map: cmap::initialize(cmap::Map::Icmap)?, votequorum: votequorum::initialize(&callbacks)?, listed: None })
+        Ok(Self { id, map: map::connect()?, votequorum: votequorum::initialize(&callbacks)?, listed: None })
     }
 
     pub(super) fn note_reload(&mut self) {
