@@ -16,7 +16,7 @@ enum Stage {
 
 #[derive(Debug, Clone)]
 pub(crate) struct MemoWriter {
-    /// A member's state is in its document and its worker, and not here.
+    /// A member's state is in its document and its worker, and only its devices are here.
     memo: Memo,
     stage: Stage,
     notes: Vec<NodeNote>,
@@ -69,7 +69,7 @@ impl MemoWriter {
     /// From now on, the document has the node's state.
     pub(crate) fn join(&mut self) {
         if self.stage != Stage::Over {
-            (self.memo.state, self.memo.older) = (NodeMemo::default(), None);
+            (self.memo.state.devices, self.memo.older) = (std::mem::take(&mut self.memo.state).devices, None);
             (self.stage, self.needs_snapshot) = (Stage::Member, true);
         }
     }
@@ -83,6 +83,7 @@ impl MemoWriter {
         if !self.has_joined() && matches!(change, StateChange::Members { membership, .. } if membership.has(&self.memo.name)) {
             self.join();
         }
+        self.memo.state.follow_devices(&self.memo.name, change);
         self.note(|name| NodeNote::of_state(change, name, document));
     }
 
@@ -138,7 +139,9 @@ impl MemoWriter {
             Stage::Starting | Stage::Over => return None,
             Stage::Inheriting if is_whole => self.memo.clone(),
             Stage::Member if is_whole => {
-                Memo { state: NodeMemo::of(&self.memo.name, document, shared, worker.memo(), self.progress), ..self.memo.clone() }
+                let mut state = NodeMemo::of(&self.memo.name, document, shared, worker.memo(), self.progress);
+                state.devices.clone_from(&self.memo.state.devices);
+                Memo { state, ..self.memo.clone() }
             }
             Stage::Inheriting | Stage::Member => {
                 let notes: Vec<NodeNote> = work.into_iter().map(NodeNote::Work).chain(notes).collect();

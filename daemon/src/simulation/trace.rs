@@ -9,6 +9,9 @@ use super::site::{name, number};
 use super::world::World;
 use crate::core::{AgentCall, AgentClass, CallEnd};
 
+/// How many transitions a cluster may plan within a second.
+const MOST_PLANS: usize = 200;
+
 /// How many lines a failed test prints, unless one seed is replayed.
 const PRINTED: usize = 200;
 
@@ -144,6 +147,14 @@ pub struct Entry {
 impl World {
     pub(super) fn record(&mut self, node: u32, event: Event) {
         let entry = Entry { at_ms: self.now, node, event };
+        let is_plan = |entry: &&Entry| matches!(entry.event, Event::Published(Happening::Planned { .. }));
+        if is_plan(&&entry) {
+            let recent = self.trace.iter().rev().take_while(|earlier| earlier.at_ms + 1_000 > self.now);
+            assert!(
+                recent.filter(|earlier| earlier.node == node).filter(is_plan).count() < MOST_PLANS,
+                "n{node} plans without a pause"
+            );
+        }
         self.trace.push(entry.clone());
         if let Some(mut judge) = self.judge.take() {
             judge.observe(self, &entry);

@@ -1,5 +1,5 @@
 //! Simulated runs. The number of a run determines everything in it. `PENGINE_SEED=N` repeats one run, `PENGINE_LIVES=N` sets
-//! how many there are.
+//! how many there are, and `PENGINE_FIRST_LIFE=N` skips the first ones.
 
 use std::panic::catch_unwind;
 use std::sync::Mutex;
@@ -11,12 +11,13 @@ use crate::sample::{count, number_in};
 pub fn all_end_well<T>(all: u64, live: fn(u64) -> T) {
     let seeds = match number_in("PENGINE_SEED") {
         Some(seed) => seed..seed + 1,
-        None => 0..count("PENGINE_LIVES", all),
+        None => number_in("PENGINE_FIRST_LIFE").unwrap_or(0)..count("PENGINE_LIVES", all),
     };
     let (seeds, ended_badly) = (Mutex::new(seeds), Mutex::new(Vec::new()));
     let live_on = || {
         while let Some(seed) = { seeds.lock().unwrap().next() } {
             if catch_unwind(|| live(seed)).is_err() {
+                eprintln!("the life with PENGINE_SEED={seed} did not end well");
                 ended_badly.lock().unwrap().push(seed);
             }
         }

@@ -19,13 +19,8 @@ const CASES: usize = 5;
 const WINDOW_MS: u64 = 10_000;
 const UNREPAIRED_MS: u64 = 40_000;
 /// With these, an administrator accepts that a service starts while a lost node may still run it.
-const WITHOUT_PROTECTION: [(&str, &str); 5] = [
-    ("fencing-enabled", "false"),
-    ("startup-fencing", "false"),
-    ("no-quorum-policy", "ignore"),
-    ("requires", "nothing"),
-    ("requires", "quorum"),
-];
+const WITHOUT_PROTECTION: [(&str, &str); 3] =
+    [("fencing-enabled", "false"), ("startup-fencing", "false"), ("no-quorum-policy", "ignore")];
 
 /// All faults, each with the number of the step that it comes before.
 fn cases(mut world: World, end_ms: u64) -> Vec<(usize, Fault)> {
@@ -99,4 +94,10 @@ fn check_knowledge(world: &mut World) {
 #[test]
 fn faults_do_no_harm_with_any_settings() {
     pengine_testing::lives::all_end_well(LIVES, live);
+}
+
+/// REMOTE-19: in these lives, an action on a remote node comes before its connection, and must not hold that up.
+#[test]
+fn a_plan_goes_on_to_connect_a_remote_node() {
+    [121, 11_079].into_iter().for_each(live);
 }

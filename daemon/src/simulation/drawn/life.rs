@@ -53,7 +53,7 @@ impl Life {
         world.title = format!("PENGINE_SEED={seed}: {settings:?}\nat first {configuration:?}");
         (world.chance, world.compares_documents) = (Box::new(Enumerated::default()), false);
         let mut life = Self { world, chance, settings, configuration };
-        life.world.allows_twice = life.has_any(&[("on-fail", "ignore")]);
+        life.world.allows_twice = life.has_any(&[("on-fail", "ignore"), ("requires", "nothing"), ("requires", "quorum")]);
         life.begin();
         let events = life.chance.u8(1..=3);
         let completion = life.chance.u8(..events);

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 use pengine::cib::ElementRef;
-use pengine::record::{Entry, FAILED_FENCING, has_healed_failure};
+use pengine::record::{Entry, FAILED_FENCING, has_healed_failure, nodes_with_attribute};
 
 use super::life::{Life, NOTE, QUIET_MS, Wish};
 use crate::core::RemoteState;
@@ -137,7 +137,10 @@ fn moments(mut world: World) -> Vec<(usize, bool)> {
     let mut has_news = true;
     for number in 0.. {
         let is_fencing = |node| world.daemon(node).unwrap().node.coordinating_core().unwrap().shared().fencing.is_active();
-        if world.coordinators().into_iter().any(is_fencing) || world.is_whole().is_err() {
+        let tries_again = |node| !nodes_with_attribute(world.document(node), FAILED_FENCING).is_empty();
+        if world.coordinators().into_iter().any(|node| is_fencing(node) || number == 0 && tries_again(node))
+            || world.is_whole().is_err()
+        {
             break;
         }
         let Some(step) = world.next_step(end_ms) else { break };

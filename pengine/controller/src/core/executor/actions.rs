@@ -96,8 +96,12 @@ impl Executor {
             return self.end_action(context, place, false);
         };
         if context.is_remote(&operation.node) && !context.is_online(&operation.node) {
-            context.request_decision(&format!("{} is not connected", operation.node));
-            return self.end_action(context, place, false);
+            // The transition goes on, because it may be about to connect the node. Nobody heeds the result of a notification.
+            let is_notification = operation.notification().is_some();
+            if !is_notification {
+                context.decide_after(0, &format!("{} is not connected", operation.node));
+            }
+            return self.end_action(context, place, is_notification);
         }
         operation.is_fatal = call.is_fatal;
         allow_reconnection(context, &mut operation);

@@ -2,7 +2,7 @@
 //!
 //! It is a snapshot, followed by the changes as the node has received them. So it can't leave anything out.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::CibError;
 use pengine::cib::{ElementRef, write_attribute, write_xml};
@@ -25,8 +25,8 @@ pub struct NodeMemo {
     /// After the replay: the attributes of all nodes whose daemons could continue.
     copies: BTreeMap<String, AttributeCopy>,
     progress: Progress,
-    /// The fence devices that were started when a refresh or a cleanup last dropped a history.
-    devices: Vec<String>,
+    /// The fence devices that are started according to their last results. A refresh drops their histories.
+    pub devices: BTreeSet<String>,
     pub(super) shared: SharedState,
     pub work: WorkMemo,
     /// The node was without a daemon for so long that people may have started services by hand.
@@ -91,9 +91,7 @@ impl NodeMemo {
         for note in notes {
             match note {
                 NodeNote::State(change) => {
-                    if change.forgets_history_on(node) {
-                        self.devices = self.recorded_devices(node, &document);
-                    }
+                    self.follow_devices(node, &change);
                     document.apply(&change);
                     if let StateChange::RecurringCancelled { node: there, key } = change
                         && there == node
@@ -142,6 +140,20 @@ impl NodeMemo {
             devices.extend((operation.action != "stop").then(|| operation.resource.clone()));
         }
         Ok(devices)
+    }
+
+    /// Notes what a change says about the node's fence devices.
+    pub fn follow_devices(&mut self, node: &str, change: &StateChange) {
+        let StateChange::Result(recorded) = change else { return };
+        let operation = &recorded.operation;
+        if operation.node != node || !is_device(&operation.class) || !recorded.result.is_success() {
+            return;
+        }
+        if operation.action == "stop" {
+            self.devices.remove(&operation.resource);
+        } else {
+            self.devices.insert(operation.resource.clone());
+        }
     }
 
     fn recorded_devices(&self, node: &str, document: &Document) -> Vec<String> {
