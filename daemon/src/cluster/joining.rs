@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::CibError;
+use pengine::cib::write_xml;
+use pengine::{Cib, CibError};
 use pengine_control::Happening;
 
 use super::agreement::{incompatible, outdated};
@@ -13,8 +14,8 @@ use super::supplement::{Envelope, JoinDetails, Supplement};
 use super::wire::NEWEST_PROTOCOL;
 use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Replica, Stage, TermStart, View};
 use crate::core::{
-    Continuation, Core, HEARTBEAT_MS, JoinedDaemon, NodeDetails, OlderMemo, ReportCount, ResumeState, SharedState, Takeover,
-    Tickets, name_in_state,
+    Continuation, Core, HEARTBEAT_MS, JoinedDaemon, NodeDetails, OlderMemo, RemoteState, ReportCount, ResumeState, SharedState,
+    Takeover, Tickets, name_in_state,
 };
 use crate::node::NodeEffect;
 use crate::worker::Worker;
@@ -144,6 +145,11 @@ impl Joining {
                 (None, None) => states.extend(document.locks_of(&join.name).map(named)),
             }
         }
+        // A host from another partition knows best what it has done on the remote nodes that nobody has taken from it.
+        for (id, join) in self.joins.iter().filter(|&(&id, join)| join.state.is_some() && !self.is_informed(id, agreement)) {
+            let theirs = self.details.get(id).into_iter().flat_map(|details| details.remote_states.clone());
+            states.extend(theirs.filter(|(remote, _)| is_host(document.cib(), &join.name, remote)));
+        }
         if self.is_end_of_pause(agreement) {
             let known = document.states().into_iter().map(|(name, state)| states.remove(&name).unwrap_or(state));
             return Ok([known.collect::<Vec<_>>(), states.into_values().collect()].concat());
@@ -257,6 +263,17 @@ impl Joining {
     }
 }
 
+fn is_host(cib: &Cib, node: &str, remote: &str) -> bool {
+    RemoteState::of(cib, remote).and_then(RemoteState::host) == Some(node)
+}
+
+/// The states of the remote nodes that a node is connected to, as text by their names.
+fn hosted_states(cib: &Cib, node: &str) -> BTreeMap<String, String> {
+    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+    let named = states.filter_map(|state| Some((state.attr("uname")?, state)));
+    named.filter(|(name, _)| is_host(cib, node, name)).map(|(name, state)| (name.to_owned(), write_xml(state))).collect()
+}
+
 impl ClusterNode {
     /// Handles a new view. The present term ends, and every node tells what it knows.
     pub(super) fn handle_view(&mut self, view: View) {
@@ -301,6 +318,7 @@ impl ClusterNode {
             inheritance: Some(self.inheritance()),
             release: Some(Release::OURS),
             reports: ReportCount { series: self.memo.memo().series.clone(), handled: self.worker.own().confirmed() },
+            remote_states: hosted_states(self.replica.document().cib(), &self.settings.node),
             paused_ms,
         };
         self.outgoing = Envelope::default();

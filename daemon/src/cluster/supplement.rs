@@ -1,6 +1,6 @@
 //! What nodes tell each other since version 5 of the protocol. It is a further field of a batch, which older nodes ignore.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine_control::Version;
 use pengine_controller::compat::RequestDetails;
@@ -53,6 +53,8 @@ pub(super) struct JoinDetails {
     pub(super) release: Option<Release>,
     /// The reports that have gone into its own copy of its state. Nodes before version 0.1.3 send none.
     pub(super) reports: ReportCount,
+    /// The states of the remote nodes that it is connected to, by name. Nodes before version 0.1.3 send none.
+    pub(super) remote_states: BTreeMap<String, String>,
     /// For how many milliseconds corosync had paused when this view ended the node's term. 0 if it was in no term.
     pub(super) paused_ms: u64,
 }

@@ -101,3 +101,9 @@ fn faults_do_no_harm_with_any_settings() {
 fn a_plan_goes_on_to_connect_a_remote_node() {
     [121, 11_079].into_iter().for_each(live);
 }
+
+/// REMOTE-33: in this life, a host without quorum stops a service on its remote node, and no partition has quorum.
+#[test]
+fn a_host_brings_the_states_of_its_remote_nodes_back_from_a_split() {
+    live(305);
+}
