@@ -2,7 +2,7 @@
 
 Situation: /run/resource-agents is full on n2, and is emptied on n3. On each, the daemon crashes while web starts and is
 already told to move on. Later all daemons crash.
-Right result: web starts elsewhere only when it has finished its start and has stopped. Both nodes keep their attributes.
+Right result: web starts elsewhere only when it has finished its start and has stopped. No attribute is lost.
 Rules: NODE-51, NODE-54, NODE-1.
 """
 
