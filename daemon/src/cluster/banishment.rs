@@ -2,6 +2,9 @@
 
 use std::time::Duration;
 
+use pengine::Cib;
+use pengine::cib::{ElementRef, is_true};
+
 use super::ClusterNode;
 use crate::core::{Banishment, Now, watchdog_problem};
 use crate::node::{NodeEffect, Reliability};
@@ -63,21 +66,27 @@ impl ClusterNode {
 
     pub(super) fn own_reliability(&self, now: Now) -> Reliability {
         let is_connected = || self.view.quorum && self.heartbeats.is_connected(now.monotonic_ms, &self.corosync());
+        // A node that is cut off doesn't learn that a guest has migrated to it.
+        let is_idle = || self.worker.own().runs_nothing() && (is_connected() || !allows_migration(self.replica.document().cib()));
         match self.watchdog_duty {
             WatchdogDuty::None => Reliability::NothingRuns,
-            WatchdogDuty::Guard if self.worker.own().runs_nothing() => Reliability::NothingRuns,
+            WatchdogDuty::Guard if is_idle() => Reliability::NothingRuns,
             WatchdogDuty::Guard if is_connected() => Reliability::Connected,
             WatchdogDuty::Guard | WatchdogDuty::Reset => Reliability::Unreliable,
         }
     }
 }
 
+/// Whether any resource may migrate live, under any rule.
+fn allows_migration(cib: &Cib) -> bool {
+    let mut elements = cib.root().child("configuration").into_iter().flat_map(ElementRef::descendants);
+    elements.any(|pair| pair.attr("name") == Some("allow-migrate") && pair.attr("value").is_some_and(is_true))
+}
+
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
     use std::collections::{BTreeMap, VecDeque};
-
-    use pengine::Cib;
 
     use super::super::{NodeId, View};
     use super::*;
@@ -139,6 +148,17 @@ mod tests {
         assert_eq!(node.reliability(Now { monotonic_ms: 30_000, epoch_s: 0 }), Reliability::Unreliable);
         handle(&mut node, NodeEvent::QuorumChanged(false));
         assert_eq!(node.reliability(Now::default()), Reliability::Unreliable);
+    }
+
+    /// STON-6: a guest may have migrated to a node that has started nothing.
+    #[test]
+    fn an_idle_node_is_reset_only_if_guests_can_migrate() {
+        for (value, expected) in [("false", Reliability::NothingRuns), ("true", Reliability::Unreliable)] {
+            let mut node = node(&format!(r#"<nvpair id="live" name="allow-migrate" value="{value}"/>"#), false);
+            node.set_watchdog_timeout(30_000);
+            handle(&mut node, view(true));
+            assert_eq!(node.reliability(Now { monotonic_ms: 30_000, epoch_s: 0 }), expected);
+        }
     }
 
     /// IPC-21: sbd hears of a lost quorum even if nothing runs, or if the cluster ignores it. Before the first quorum, only an sbd
