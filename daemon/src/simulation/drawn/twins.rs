@@ -172,6 +172,12 @@ fn candidates(world: &World) -> (Vec<u32>, bool) {
     (world.nodes().filter(|&node| !is_busy || !is_host(node)).collect(), is_connected && !is_busy)
 }
 
+fn after_steps(beginning: &World, steps: usize, end_ms: u64) -> World {
+    let mut world = beginning.clone();
+    (0..steps).for_each(|_| world.take(world.next_step(end_ms).unwrap()));
+    world
+}
+
 fn live(seed: u64) {
     let mut life = Life::new(seed);
     let (waits, others): (Vec<_>, Vec<_>) = moments(life.world.clone()).into_iter().partition(|&(_, is_wait)| is_wait);
@@ -179,12 +185,7 @@ fn live(seed: u64) {
     let Some((steps, is_wait)) = life.chance.choice(moments) else { return count(&EXCUSED) };
     let end_ms = life.world.now + WINDOW_MS;
     let beginning = life.world.clone();
-    let after = |steps: usize| {
-        let mut world = beginning.clone();
-        (0..steps).for_each(|_| world.take(world.next_step(end_ms).unwrap()));
-        world
-    };
-    life.world = after(steps);
+    life.world = after_steps(&beginning, steps, end_ms);
     let (candidates, all_may_crash) = candidates(&life.world);
     let Some(victim) = life.chance.choice(candidates) else { return count(&EXCUSED) };
     let victims = if all_may_crash && life.chance.u8(..5) == 0 { life.world.nodes().collect() } else { vec![victim] };
@@ -209,7 +210,10 @@ fn live(seed: u64) {
     let has_race =
         |twins: &Twins| (0..=TIMINGS).filter_map(|timing| twins.live(Pause::Wait(Some(timing))).0).any(|twin| equals(&twin));
     // A crash loses the commands that have not begun. A twin lacks them only if it begins to wait before they are given.
-    let mut earlier = (0..steps).rev().map(after).take_while(|world| world.now + COMMAND_MS >= twins.world.now);
+    let mut earlier = (0..steps)
+        .rev()
+        .map(|steps| after_steps(&beginning, steps, end_ms))
+        .take_while(|world| world.now + COMMAND_MS >= twins.world.now);
     let is_race = has_race(&twins) || earlier.any(|world| has_race(&Twins { world, ..twins.clone() }));
     let differences = crashed.map(|crashed| crashed.differences_from(&delayed));
     assert!(is_race, "NODE-51: in life {seed}, a crash on {:?} leads to {differences:?}", twins.victims);
