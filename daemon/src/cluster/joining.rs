@@ -145,7 +145,7 @@ impl Joining {
                 (None, None) => states.extend(document.locks_of(&join.name).map(named)),
             }
         }
-        // A host from another partition knows best what it has done on the remote nodes that nobody has taken from it.
+        // A host from another partition supplies the states of its remote nodes, unless these have a new host.
         for (id, join) in self.joins.iter().filter(|&(&id, join)| join.state.is_some() && !self.is_informed(id, agreement)) {
             let theirs = self.details.get(id).into_iter().flat_map(|details| details.remote_states.clone());
             states.extend(theirs.filter(|(remote, _)| is_host(document.cib(), &join.name, remote)));

@@ -43,7 +43,7 @@ impl fmt::Display for Unfinished {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Process {
     process: i32,
-    /// It had started by then, and still had its number. Numbers of processes are reused.
+    /// A moment at or soon after its start. A process that reuses its number starts later.
     started: u64,
 }
 

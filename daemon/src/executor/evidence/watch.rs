@@ -63,7 +63,7 @@ impl Moment {
         Self { last_process: service_processes::last_number(), ..Self::of_health() }
     }
 
-    /// The evidence on a monitor doesn't use the numbers of processes, which cost a look at a file.
+    /// The present moment without the newest process number. Reading that takes time, and a failed monitor doesn't need it.
     pub fn of_health() -> Self {
         Self { time: SystemTime::now(), ticks: ticks_since_boot(), last_process: None }
     }
