@@ -59,6 +59,12 @@ fn the_operation_is_named_during_which_a_node_was_lost() {
 }
 
 #[test]
+fn corosync_is_not_blamed_for_what_may_be_a_crash_of_pengined() {
+    let cib = cib_of("bind-mount-kills-daemons").replace("\"bind\"", "\"noatime\"").replace("do_state_transition", "pengined");
+    explain("oak", &cib, &["Either pengined has exited on oak", "token timeout"]);
+}
+
+#[test]
 fn an_audit_says_that_nothing_watches_the_network() {
     answer("client-network-lost", &["audit", "@/cib.xml"], 0, &["if a node loses the link for vip, nothing fails over"]);
 }

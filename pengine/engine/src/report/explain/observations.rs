@@ -38,7 +38,14 @@ impl Observation {
                     two_node, a node that has restarted corosync also waits until it has seen the other one (wait_for_all).";
                 (text.to_owned(), Vec::new(), None)
             }
-            Self::LostToken { node } => {
+            Self::LostToken { node, may_be_daemon: true } => {
+                let text = format!(
+                    "Either pengined has exited on {node} and has not returned in time, or corosync has had no answer from {node} within \
+                     its token timeout, because it has crashed, or was reset, paused, overloaded or cut off from the cluster network."
+                );
+                (text, Vec::new(), None)
+            }
+            Self::LostToken { node, may_be_daemon: false } => {
                 let text = format!(
                     "Corosync has had no answer from {node} within its token timeout. Either {node} has crashed or was reset, or it is \
                      still running, and was paused, overloaded or cut off from the cluster network."
@@ -119,7 +126,11 @@ impl Observation {
             Self::NoQuorumAlone => {
                 vec!["check the votes and flags with 'corosync-quorumtool -s'. For the future, set two_node: 1, or add a quorum device".to_owned()]
             }
-            Self::LostToken { node } => vec![format!(
+            Self::LostToken { node, may_be_daemon: true } => vec![format!(
+                "read 'journalctl --unit pengined --unit corosync' on {node} and on another node. If corosync has lost {node} while it was \
+                 running, look for snapshots, backups and network faults, and raise the token timeout or add a second link"
+            )],
+            Self::LostToken { node, may_be_daemon: false } => vec![format!(
                 "read the end of the log of {node} ('journalctl --boot -1' after a reset), and 'journalctl --unit corosync' on another node. If \
                  {node} was still running, look for snapshots, backups and network faults, and raise the token timeout or add a second link"
             )],

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::super::context::ExplainContext;
 use super::{Chain, Fact, FailureNote, NodeEvent};
 use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_state_attribute, state_reading};
+use crate::analysis::careful::Policy;
 use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
@@ -23,8 +24,8 @@ pub(crate) enum Observation {
     WaitsForAll { absent: Vec<String> },
     /// One of two nodes has lost the quorum with the other.
     NoQuorumAlone,
-    /// Corosync has lost a node.
-    LostToken { node: String },
+    /// Corosync has lost a node. The CIB of `pengined` shows a daemon that has not returned in the same way.
+    LostToken { node: String, may_be_daemon: bool },
     /// A node was lost in the middle of an operation.
     Interrupted { node: String, resource: String, operation: String, reading: Option<&'static Reading> },
     /// A configured node has never been a member. `twin` is an online node with the same host name.
@@ -95,7 +96,8 @@ impl ExplainContext<'_, '_> {
         found.extend(interrupted);
         let is_paused = || nodes_with_attribute(self.run.cib, AWAITED_DAEMON).contains(&node.name);
         if chains.iter().any(is_lost) && !node.is_remote_kind() && !is_explained && !is_paused() {
-            found.push(Observation::LostToken { node: node.name.clone() });
+            let may_be_daemon = Policy::of(self.run.cib) == Policy::Careful;
+            found.push(Observation::LostToken { node: node.name.clone(), may_be_daemon });
         }
         found.extend(self.absence(id).into_iter().chain(self.failed_devices(id)));
         // The waits tell of a node that has to be fenced now.
