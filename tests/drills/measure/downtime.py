@@ -65,7 +65,7 @@ def measure_crashes(c, name, node, victims):
         # A child may exit by itself once its parent is dead.
         times.append(downtime(c, node, f"kill -KILL {victims} || true", name, node))
         c.run(node, f"crm_resource --cleanup --resource {name}")
-    record(f"# figure crash-of-{name} {statistics.mean(times):.2f}")
+    record(f"# figure crash-of-{name} {statistics.mean(times):.3f}")
 
 
 def steps(c):

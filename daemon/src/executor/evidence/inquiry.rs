@@ -54,7 +54,7 @@ pub(super) struct Inquiry {
     /// What the agent was running at its timeout, the youngest process first.
     unfinished: Vec<Unfinished>,
     exit: Option<String>,
-    /// Tells the call that the recovery may begin.
+    /// Tells the next call that the recovery may begin.
     looked: oneshot::Sender<()>,
 }
 

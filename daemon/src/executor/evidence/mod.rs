@@ -22,7 +22,7 @@ use futures_lite::future::Boxed;
 use pengine::agent::SecretValues;
 use pengine_control::Evidence;
 use tokio::sync::oneshot;
-use tokio::time::{sleep, timeout};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use self::inquiry::Inquiry;
 use self::log_files::FolderLengths;
@@ -32,7 +32,7 @@ use super::service_files::ServiceFiles;
 use crate::core::{AgentCall, AgentClass, CallEnd};
 use crate::disk::EvidenceStore;
 
-/// How long a call waits for a look. A recovery has two of these waits: after the failure, and before the start.
+/// How long a call waits for a look. A recovery has two of these waits: before the stop, and before the start.
 const PATIENCE: Duration = Duration::from_millis(20);
 /// How often, and how many times, a look checks whether the one before it has ended.
 const TURN: (Duration, u32) = (Duration::from_millis(2), 500);
@@ -61,6 +61,8 @@ struct Notes {
     exit: Option<(i32, String, Option<ExitStatus>)>,
     /// The last call was a failed monitor. Its repetitions would tell nothing new.
     is_failing: bool,
+    /// The look after the last failure, and until when the next call waits for it. The cluster plans the recovery meanwhile.
+    open_look: Option<(oneshot::Receiver<()>, Instant)>,
 }
 
 pub(super) struct Collector {
@@ -131,7 +133,12 @@ impl Collector {
         secrets: &SecretValues,
         work: impl Future<Output = CallOutcome>,
     ) -> CallOutcome {
-        let (dossier, began) = (self.dossier(&call.resource), SystemTime::now());
+        let dossier = self.dossier(&call.resource);
+        let open_look = dossier.notes().open_look.take();
+        if let Some((looked, until)) = open_look {
+            drop(timeout_at(until, looked).await);
+        }
+        let began = SystemTime::now();
         let subject = Arc::new(Subject::of(call, unit, defaults));
         let mut outcome = if call.action == "monitor" || call.agent.class == AgentClass::Stonith {
             work.await
@@ -153,9 +160,9 @@ impl Collector {
                 dossier.notes().usual.trim(&mut outcome.output);
             }
             if let Some(inquiry) = inquiry {
+                dossier.notes().open_look = Some((looked, Instant::now() + PATIENCE));
                 let (collector, visit) = (Arc::clone(self), self.files.visit());
                 in_thread(move || collector.keep(inquiry.carry_out(&collector.node, &dossier, visit)));
-                drop(timeout(PATIENCE, looked).await);
             }
         } else if outcome.end == CallEnd::Exited {
             note_success(call, &outcome, &dossier, subject, &self.files);
