@@ -2,9 +2,6 @@
 
 use std::time::Duration;
 
-use pengine::Cib;
-use pengine::cib::{ElementRef, is_true};
-
 use super::ClusterNode;
 use crate::core::{Banishment, Now, watchdog_problem};
 use crate::node::{NodeEffect, Reliability};
@@ -66,8 +63,8 @@ impl ClusterNode {
 
     pub(super) fn own_reliability(&self, now: Now) -> Reliability {
         let is_connected = || self.view.quorum && self.heartbeats.is_connected(now.monotonic_ms, &self.corosync());
-        // A node that is cut off doesn't learn that a guest has migrated to it.
-        let is_idle = || self.worker.own().runs_nothing() && (is_connected() || !allows_migration(self.replica.document().cib()));
+        // A node that is cut off, or whose daemon exits abruptly, doesn't learn that a guest has migrated to it.
+        let is_idle = || self.worker.own().runs_nothing() && !self.replica.document().allows_migration();
         match self.watchdog_duty {
             WatchdogDuty::None => Reliability::NothingRuns,
             WatchdogDuty::Guard if is_idle() => Reliability::NothingRuns,
@@ -77,16 +74,12 @@ impl ClusterNode {
     }
 }
 
-/// Whether any resource may migrate live, under any rule.
-fn allows_migration(cib: &Cib) -> bool {
-    let mut elements = cib.root().child("configuration").into_iter().flat_map(ElementRef::descendants);
-    elements.any(|pair| pair.attr("name") == Some("allow-migrate") && pair.attr("value").is_some_and(is_true))
-}
-
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
     use std::collections::{BTreeMap, VecDeque};
+
+    use pengine::Cib;
 
     use super::super::{NodeId, View};
     use super::*;
@@ -158,6 +151,8 @@ mod tests {
             node.set_watchdog_timeout(30_000);
             handle(&mut node, view(true));
             assert_eq!(node.reliability(Now { monotonic_ms: 30_000, epoch_s: 0 }), expected);
+            let may_stop_watchdog = node.reliability(Now::default()) == Reliability::NothingRuns;
+            assert_eq!(may_stop_watchdog, value == "false");
         }
     }
 

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use pengine::TextPart;
 pub use pengine::base_name;
-use pengine::cib::{ElementRef, Escaped, TimeZone, write_xml};
+use pengine::cib::{ElementRef, Escaped, TimeZone, is_true, write_xml};
 use pengine::record::{
     ConfiguredRemote, StatusSection, TicketStates, configured_remotes, guest_of, is_instance, is_made_for, ticket_states,
 };
@@ -46,6 +46,7 @@ pub struct Document {
     inputs: InputWriter,
     unsupported: OnceLock<Vec<Unsupported>>,
     remotes: OnceLock<Vec<ConfiguredRemote>>,
+    allows_migration: OnceLock<bool>,
     pub(super) options: OptionValues,
 }
 
@@ -105,6 +106,7 @@ impl Document {
             inputs,
             unsupported: OnceLock::new(),
             remotes: OnceLock::new(),
+            allows_migration: OnceLock::new(),
             options,
         }
     }
@@ -175,6 +177,16 @@ impl Document {
 
     pub(super) fn defines_remote(&self, node: &str) -> bool {
         self.remotes().iter().any(|remote| remote.name.eq_ignore_ascii_case(node))
+    }
+
+    /// Whether any resource may migrate live, under any rule.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn allows_migration(&self) -> bool {
+        *self.allows_migration.get_or_init(|| {
+            let mut elements = self.cib.root().child("configuration").into_iter().flat_map(ElementRef::descendants);
+            elements.any(|pair| pair.attr("name") == Some("allow-migrate") && pair.attr("value").is_some_and(is_true))
+        })
     }
 
     /// Whether a primitive has a history, even if it isn't configured.
@@ -432,7 +444,7 @@ impl Document {
         let copied = self.cib.take_configuration_of(&next);
         self.inputs.note_configuration();
         (self.unsupported, self.options) = (OnceLock::new(), OptionValues::read(&self.cib, self.options.epoch_s()));
-        self.remotes = OnceLock::new();
+        (self.remotes, self.allows_migration) = (OnceLock::new(), OnceLock::new());
         self.count_updates(copied + 1);
         Ok(())
     }
