@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::cib::write_xml;
 use pengine::{Cib, CibError};
 use pengine_control::Happening;
 
@@ -151,8 +150,17 @@ impl Joining {
             states.extend(theirs.filter(|(remote, _)| is_host(document.cib(), &join.name, remote)));
         }
         if self.is_end_of_pause(agreement) {
-            let known = document.states().into_iter().map(|(name, state)| states.remove(&name).unwrap_or(state));
-            return Ok([known.collect::<Vec<_>>(), states.into_values().collect()].concat());
+            let mut all = document.states();
+            for (name, state) in states {
+                match all.iter_mut().find(|(known, _)| *known == name) {
+                    Some((_, known)) => *known = state,
+                    None => all.push((name, state)),
+                }
+            }
+            if let Some(order) = self.joins.keys().find_map(|&id| self.continuation(id, agreement)?.former_order()) {
+                all.sort_by_key(|(name, _)| order.iter().position(|known| known == name).unwrap_or(order.len()));
+            }
+            return Ok(all.into_iter().map(|(_, state)| state).collect());
         }
         // A node may come back under a new name. The state under its old name is then outdated, too.
         let former_names = self.joins.keys().filter_map(|id| name_in_state(document.cib(), &id.to_string()));
@@ -267,13 +275,6 @@ fn is_host(cib: &Cib, node: &str, remote: &str) -> bool {
     RemoteState::of(cib, remote).and_then(RemoteState::host) == Some(node)
 }
 
-/// The states of the remote nodes that a node is connected to, as text by their names.
-fn hosted_states(cib: &Cib, node: &str) -> BTreeMap<String, String> {
-    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    let named = states.filter_map(|state| Some((state.attr("uname")?, state)));
-    named.filter(|(name, _)| is_host(cib, node, name)).map(|(name, state)| (name.to_owned(), write_xml(state))).collect()
-}
-
 impl ClusterNode {
     /// Handles a new view. The present term ends, and every node tells what it knows.
     pub(super) fn handle_view(&mut self, view: View) {
@@ -318,7 +319,7 @@ impl ClusterNode {
             inheritance: Some(self.inheritance()),
             release: Some(Release::OURS),
             reports: ReportCount { series: self.memo.memo().series.clone(), handled: self.worker.own().confirmed() },
-            remote_states: hosted_states(self.replica.document().cib(), &self.settings.node),
+            remote_states: RemoteState::texts(self.replica.document().cib(), |remote| remote.host() == Some(&self.settings.node)),
             paused_ms,
         };
         self.outgoing = Envelope::default();

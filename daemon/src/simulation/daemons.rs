@@ -233,6 +233,17 @@ impl World {
         }
     }
 
+    /// Lets time pass, in which some daemons miss the last messages of their term. A new term must follow.
+    pub(super) fn run_without(&mut self, nodes: &[u32], span_ms: u64) {
+        for &node in nodes {
+            self.daemon_mut(node).unwrap().wakes_at = self.now + span_ms + 1;
+        }
+        self.run_for(span_ms);
+        for &node in nodes {
+            self.daemon_mut(node).unwrap().inbox.retain(|input| !matches!(input, Input::Event(NodeEvent::MessagePart(..))));
+        }
+    }
+
     fn end_daemon(&mut self, node: u32, is_in_order: bool) {
         let Some(daemon) = self.machine_mut(node).daemon.take() else { return };
         self.record(node, Event::DaemonEnded { is_in_order });

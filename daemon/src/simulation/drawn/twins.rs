@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 
 use pengine::cib::ElementRef;
 use pengine::record::{Entry, FAILED_FENCING, has_healed_failure, nodes_with_attribute};
+use pengine_control::Happening;
 
 use super::life::{Life, NOTE, QUIET_MS, Wish};
 use crate::core::RemoteState;
@@ -35,8 +36,11 @@ static EXCUSED: AtomicU64 = AtomicU64::new(0);
 /// How a life has ended.
 #[derive(Debug)]
 struct Outcome {
-    /// The services with their roles, the monitors, and the attributes, of which fail counts are a part.
+    /// The services with their roles, and the attributes, of which fail counts are a part.
     facts: BTreeSet<String>,
+    monitors: BTreeSet<String>,
+    /// The actions of the last plan wait for each other, because the drawn orders form a loop.
+    is_stuck: bool,
     /// How often each service was started, stopped and so on, and each node was fenced.
     actions: BTreeMap<String, usize>,
 }
@@ -48,7 +52,13 @@ impl Outcome {
             facts.extend(world.machine(node).services.iter().map(|(service, role)| format!("{service} is {role:?} on n{node}")));
         }
         let monitors = world.all_calls.iter().filter(|call| call.began_ms + QUIET_MS / 2 > world.now && !call.is_of_connection);
-        facts.extend(monitors.map(|call| format!("n{} checks {} every {} ms", call.node, call.resource, call.interval_ms)));
+        let monitors =
+            monitors.map(|call| format!("n{} checks {} every {} ms", call.node, call.resource, call.interval_ms)).collect();
+        // No agent has run between the beginning of the last plan and its premature end.
+        let mut events = world.trace.iter().rev().map(|entry| &entry.event);
+        let last_end = events.find(|event| matches!(event, Event::Published(Happening::Ended { .. })));
+        let is_stuck = matches!(last_end, Some(Event::Published(Happening::Ended { complete: false, .. })))
+            && matches!(events.next(), Some(Event::Published(Happening::Planned { .. })));
         if let Some(&asked) = world.online().first() {
             facts.extend(world.nodes().map(|node| format!("n{node} notes {:?}", world.query(asked, node, NOTE))));
             facts.extend(world.document(asked).section("status").unwrap().children_named("node_state").flat_map(attributes));
@@ -59,14 +69,17 @@ impl Outcome {
         for action in calls.chain(world.fenced().into_iter().map(|node| format!("fencing of n{node}"))) {
             *actions.entry(action).or_default() += 1;
         }
-        Self { facts, actions }
+        Self { facts, monitors, is_stuck, actions }
     }
 
     fn differences_from(&self, twin: &Self) -> Vec<String> {
         let further = self.actions.iter().filter(|&(action, count)| twin.actions.get(action) < Some(count));
+        // A plan that is stuck can't replace the monitors that were cancelled for a stop which the crash has dropped.
+        let [own, theirs] =
+            [self, twin].map(|life| if twin.is_stuck { life.facts.clone() } else { &life.facts | &life.monitors });
         (further.map(|(action, _)| format!("a further {action}")))
-            .chain(self.facts.difference(&twin.facts).map(|fact| format!("only with the crash, {fact}")))
-            .chain(twin.facts.difference(&self.facts).map(|fact| format!("only without it, {fact}")))
+            .chain(own.difference(&theirs).map(|fact| format!("only with the crash, {fact}")))
+            .chain(theirs.difference(&own).map(|fact| format!("only without it, {fact}")))
             .collect()
     }
 }
@@ -85,6 +98,8 @@ enum Pause {
     None,
     /// They drop their transition, and decide nothing. With a seed, that begins a moment later, and work may take random times.
     Wait(Option<u64>),
+    /// They wait, and the victims miss the commands of the last milliseconds before that.
+    WaitWithoutCommands(u64),
     Crash,
 }
 
@@ -103,6 +118,7 @@ impl Twins {
     fn live(&self, pause: Pause) -> (Option<Outcome>, World) {
         let mut world = self.world.clone();
         world.title += &format!("\nwith the pause {pause:?}");
+        let wait_ms = PAUSE_MS + if self.later_victims.is_empty() { 0 } else { PAUSE_MS * 3 / 4 };
         match pause {
             Pause::None => {}
             Pause::Wait(seed) => {
@@ -111,7 +127,11 @@ impl Twins {
                 if seed >= Some(4) {
                     world.chance = Box::new(Random::new(seed));
                 }
-                world.interrupt_cluster(PAUSE_MS + if self.later_victims.is_empty() { 0 } else { PAUSE_MS * 3 / 4 });
+                world.interrupt_cluster(wait_ms);
+            }
+            Pause::WaitWithoutCommands(span_ms) => {
+                world.run_without(&self.victims, span_ms);
+                world.interrupt_cluster(wait_ms);
             }
             Pause::Crash => {
                 world.compares_documents = true;
@@ -207,8 +227,8 @@ fn live(seed: u64) {
         return count(&DELAYED);
     }
     // For example, the instance that sets its score first is promoted.
-    let has_race =
-        |twins: &Twins| (0..=TIMINGS).filter_map(|timing| twins.live(Pause::Wait(Some(timing))).0).any(|twin| equals(&twin));
+    let pauses = || (0..=TIMINGS).map(|timing| Pause::Wait(Some(timing))).chain((0..COMMAND_MS).map(Pause::WaitWithoutCommands));
+    let has_race = |twins: &Twins| pauses().filter_map(|pause| twins.live(pause).0).any(|twin| equals(&twin));
     // A crash loses the commands that have not begun. A twin lacks them only if it begins to wait before they are given.
     let mut earlier = (0..steps)
         .rev()
@@ -232,4 +252,22 @@ fn a_life_ends_the_same_with_and_without_a_crash() {
         "of {all} lives, {DELAYED:?} equal only a twin that waits, {RACING:?} only one with other times, and {excused} are not compared"
     );
     assert!(excused <= 2 + all / 20, "too many lives are not compared");
+}
+
+/// NODE-51: in these lives, the host of a remote node crashes just before that node is to be unfenced, or to get another host.
+#[test]
+fn the_probes_after_a_reconnection_wait_for_nothing() {
+    [7_602, 19_136].into_iter().for_each(live);
+}
+
+/// NODE-20: in this life, one of two daemons crashes after a failed unfencing, and the other one gets a change.
+#[test]
+fn a_change_waits_for_a_crashed_daemon_even_if_fencing_fails() {
+    live(12_701);
+}
+
+/// NODE-51: in this life, the order of the nodes' states decides which instance of a clone is one too many.
+#[test]
+fn the_states_keep_their_order_if_all_daemons_crash() {
+    live(16_184);
 }

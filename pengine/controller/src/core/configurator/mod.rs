@@ -29,6 +29,7 @@ use super::fencing::self_reset::check_watchdogs;
 use super::journal::{record_request, record_state_before};
 use super::known_nodes::Reconciliation;
 use super::members::changes::{forget_removed_nodes, note_quorum_panic};
+use super::members::restarts::awaited_daemons;
 use super::obstacles;
 use super::option::align_renamed_options;
 use super::remotes::removal::check_removed_remotes;
@@ -393,9 +394,10 @@ pub(super) fn authority(context: &Context) -> Authority {
     Authority::of(&context.document, &context.shared, context.members.node_list())
 }
 
-/// Whether the partition lacks authority only until a fencing ends, which has not failed so far.
+/// Whether the partition lacks authority only until a crashed daemon is back, or a fencing ends that has not failed so far.
 pub(super) fn expects_authority(context: &Context) -> bool {
-    context.members.online().quorum && authority(context) == Authority::Contested && !context.situation.fencing_fails
+    let may_end = || !context.situation.fencing_fails || !awaited_daemons(context).is_empty();
+    context.members.online().quorum && authority(context) == Authority::Contested && may_end()
 }
 
 fn repairs_fencing(context: &Context, pending: &PendingChange) -> bool {

@@ -62,6 +62,12 @@ impl<'m> Continuation<'m> {
         }
     }
 
+    /// The order that the states of all nodes had, unless the cluster has kept this node's.
+    #[must_use]
+    pub fn former_order(self) -> Option<&'m [String]> {
+        if let Source::Memo(memo) = self.source { Some(&memo.order) } else { None }
+    }
+
     /// The state has the results of the node's reports up to this number.
     #[must_use]
     pub fn handled(self) -> u64 {

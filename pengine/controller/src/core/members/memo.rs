@@ -20,6 +20,8 @@ use crate::core::{AgentClass, Document, RemoteState, SharedChange, SharedState, 
 pub struct NodeMemo {
     /// The sections of the status for the node and for remote nodes, as text by their names.
     pub(super) states: BTreeMap<String, String>,
+    /// The names of all nodes, in the order of their sections.
+    pub(super) order: Vec<String>,
     /// Until the replay: the sections of the other cluster nodes, without their histories.
     others: Vec<String>,
     /// After the replay: the attributes of all nodes whose daemons could continue.
@@ -78,7 +80,8 @@ impl NodeMemo {
         let others =
             node_states(document.cib()).filter(|state| state.attr("uname").is_some_and(|name| !states.contains_key(name)));
         let others = others.map(without_history).collect();
-        Self { states, others, progress, shared: shared.clone(), work, ..Self::default() }
+        let order = node_states(document.cib()).filter_map(|state| state.attr("uname")).map(str::to_owned).collect();
+        Self { states, order, others, progress, shared: shared.clone(), work, ..Self::default() }
     }
 
     /// Makes the changes since the snapshot, and drops the remote nodes that other nodes were connected to.
@@ -198,8 +201,9 @@ fn is_device(class: &str) -> bool {
 }
 
 fn states_of(node: &str, document: &Document, is_wanted: impl Fn(&RemoteState<'_>) -> bool) -> BTreeMap<String, String> {
-    let names = RemoteState::all(document.cib()).filter(is_wanted).map(RemoteState::name).chain([node]);
-    names.filter_map(|name| Some((name.to_owned(), write_xml(node_state(document.cib(), name)?)))).collect()
+    let mut states = RemoteState::texts(document.cib(), is_wanted);
+    states.extend(node_state(document.cib(), node).map(|state| (node.to_owned(), write_xml(state))));
+    states
 }
 
 fn without_history(state: ElementRef<'_>) -> String {

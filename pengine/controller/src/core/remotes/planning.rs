@@ -107,13 +107,17 @@ pub(in crate::core) fn urgent_probes(context: &mut Context, plan: &mut Plan) -> 
     for (remote, host) in RemoteState::all(context.document.cib()).filter_map(|remote| Some((remote, remote.host()?))) {
         unknown.extend([remote.name()].into_iter().chain(remote.launcher()).map(|resource| (resource, host)));
     }
-    // The scheduler takes a bundle node without a connection for failed, and would probe that only after a restart of the container.
-    for step in plan.steps.iter_mut().filter(|step| step.is_probe() && step.place().is_some_and(|place| unknown.contains(&place)))
-    {
-        step.inputs.clear();
-    }
     let is_urgent = |place: (&str, &str)| unknown.contains(&place) || context.shared.remotes.probing().contains(place.1);
-    plan.steps.iter().filter(|step| step.is_probe() && step.place().is_some_and(is_urgent)).map(|step| step.id).collect()
+    let (connected, mut urgent) = (BTreeSet::from_iter(context.online_nodes()), BTreeSet::new());
+    for step in plan.steps.iter_mut().filter(|step| step.is_probe() && step.place().is_some_and(is_urgent)) {
+        // The scheduler would probe a bundle node's connection only after a restart of the container. On a remote node, it would probe
+        // only after an unfencing or a move of the connection, and these may wait for stops that wait for the probes.
+        if step.place().is_some_and(|place| unknown.contains(&place) || connected.contains(place.1)) {
+            step.inputs.clear();
+        }
+        urgent.insert(step.id);
+    }
+    urgent
 }
 
 /// Cuts a plan down to some of its probes, and the connections that are to start. The rest of it takes services for stopped that these

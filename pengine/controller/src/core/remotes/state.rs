@@ -1,8 +1,10 @@
 //! The `node_state` of a remote node.
 
+use std::collections::BTreeMap;
+
 use pengine::Cib;
 use pengine::careful::Idleness;
-use pengine::cib::{ElementRef, is_true};
+use pengine::cib::{ElementRef, is_true, write_xml};
 use pengine::record::StatusSection;
 use serde::{Deserialize, Serialize};
 
@@ -40,6 +42,12 @@ impl<'c> RemoteState<'c> {
     /// The states of all remote nodes.
     pub fn all(cib: &'c Cib) -> impl Iterator<Item = Self> {
         node_states(cib).filter_map(Self::in_element)
+    }
+
+    /// The states of some remote nodes, as text by their names.
+    #[must_use]
+    pub fn texts(cib: &'c Cib, is_wanted: impl Fn(&Self) -> bool) -> BTreeMap<String, String> {
+        Self::all(cib).filter(is_wanted).map(|state| (state.name().to_owned(), write_xml(state.0))).collect()
     }
 
     /// The name of the node.
