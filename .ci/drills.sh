@@ -71,8 +71,8 @@ step_upgrades() {
   prepare_drills
   $can_drill || return 0
   local release folder names released=()
-  # Each release takes minutes to build, so the default is the last two.
-  for release in ${PENGINE_RELEASES:-73a44d80 0abdb427}; do
+  # Each release takes minutes to build, so the default is the last one.
+  for release in ${PENGINE_RELEASES:-0abdb427}; do
     if git cat-file -e "$release" 2>/dev/null; then
       folder=$(nice tests/drills/build-released "$release")
       released+=(--released "$folder")
@@ -83,6 +83,10 @@ step_upgrades() {
   make_room_for_drills
   mapfile -t names < <(drills_of_upgrades --files-with-matches)
   [ ${#released[@]} = 0 ] || start_drills check "${released[@]}" "${names[@]}"
+}
+
+step_all_upgrades() {
+  PENGINE_RELEASES="160d11f 684e2a44 73a44d80 0abdb427" step_upgrades
 }
 
 step_storms() {
