@@ -137,7 +137,12 @@ impl MoveArgs {
             return moved.map(drop);
         }
         // The constraint must go also if the move has failed. If it was never saved, nothing has to go.
-        let is_saved = moved.is_ok() || daemon.status()?.version.epoch != version.epoch;
+        let may_remain = |error: CommandError| {
+            let advice =
+                format!("The move's constraint may remain. To remove it, run 'pengine resource clear {}'", wish.resource);
+            CommandError { message: format!("{}\n{advice}", error.message), ..error }
+        };
+        let is_saved = moved.is_ok() || daemon.status().map_err(may_remain)?.version.epoch != version.epoch;
         let cleared = is_saved.then(|| args.carry_out(daemon, &Submission::from(clear.clone()).by_constraints(clear), deadline));
         // The wait after the removal may have timed out, too.
         let is_as_before = || daemon.configuration().is_ok_and(|(now, _)| new_moves(&present, now.root()).is_empty());
@@ -149,7 +154,7 @@ impl MoveArgs {
         };
         let mut saved = moved.map_err(|error| CommandError { message: format!("{}{gone}", error.message), ..error })?;
         if let Some(cleared) = cleared {
-            saved.version = cleared?.version;
+            saved.version = cleared.map_err(|error| if is_gone { error } else { may_remain(error) })?.version;
         }
         args.show_saved(daemon, &saved)
     }
