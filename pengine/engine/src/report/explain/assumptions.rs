@@ -14,8 +14,8 @@ use crate::schedule::Snapshot;
 pub(super) fn awaited_daemons_passage(nodes: &BTreeSet<String>) -> Option<Passage> {
     let nodes = (!nodes.is_empty()).then(|| names_text(&Vec::from_iter(nodes)))?;
     let text = format!(
-        "The cluster waits for the daemon of {nodes} to restart. The actions below happen only if the daemon doesn't \
-         restart in time."
+        "The cluster waits for the daemon of {nodes} to restart, and decides again as soon as it is back. The rest of this \
+         answer assumes that it doesn't restart in time."
     );
     Some(Passage::new(PassageKind::Sentence, text))
 }
