@@ -231,13 +231,15 @@ impl OpenCommands {
         let first = (node.to_owned(), RecurringKey { resource: resource.to_owned(), action: String::new(), interval_ms: 0 });
         let own = self.delayed.range(first..).take_while(|(on, key)| on == node && key.resource == resource);
         let keys: Vec<RecurringKey> = own.map(|(_, key)| key.clone()).collect();
-        keys.iter().for_each(|key| self.remove_delayed(node, key.clone()));
+        for key in &keys {
+            self.remove_delayed(node, key.clone());
+        }
         keys
     }
 
-    /// A delayed operation has its first result.
-    pub fn remove_delayed(&mut self, node: &str, key: RecurringKey) {
-        self.delayed.remove(&(node.to_owned(), key));
+    /// A delayed operation has its first result. Returns whether it was known.
+    pub fn remove_delayed(&mut self, node: &str, key: RecurringKey) -> bool {
+        self.delayed.remove(&(node.to_owned(), key))
     }
 
     /// Removes the delayed operations that are not wanted any more, and returns them.

@@ -25,6 +25,14 @@ fn counts_as_success(operation: &Operation, result: &CallResult) -> bool {
     operation.is_expected(result) || (operation.ignores_failure() && !operation.is_probe())
 }
 
+/// Takes a monitor off the delayed ones, because its first result has come. Returns whether it is still meant to run.
+fn claim_first_result(context: &mut Context, node: &str, key: &RecurringKey) -> bool {
+    let history = context.document.indexed_history(node, &key.resource);
+    let is_listed = history.is_some_and(|history| history.children().any(|entry| entry.id() == Some(&key.name())));
+    // A new coordinator learns from its first plan which monitors are delayed.
+    context.commands.remove_delayed(node, key.clone()) || is_listed || context.counters.decisions == 0
+}
+
 impl Executor {
     /// Handles what a worker reports.
     pub(super) fn handle_report(&mut self, context: &mut Context, report: WorkerReport) {
@@ -150,9 +158,9 @@ impl Executor {
     ) {
         // A failure is left uncounted only if a transition waits for the result (EXEC-7).
         operation.count_any_failure();
-        if is_first && let Some(key) = operation.recurring_key() {
-            context.commands.remove_delayed(&operation.node, key);
-        }
+        let first_of = operation.recurring_key().filter(|_| is_first);
+        let cancelled = first_of.filter(|key| !claim_first_result(context, &operation.node, key));
+        let node = operation.node.clone();
         let expected = operation.is_expected(&result);
         self.publish_result(context, &operation, &result, expected);
         let what = match expected {
@@ -164,6 +172,11 @@ impl Executor {
         self.record(context, operation, result, digests);
         if !(expected && is_first) {
             context.request_decision(&cause);
+        }
+        // The result has crossed the cancellation. No plan would start a monitor that the history lists (EXEC-4).
+        if let Some(key) = cancelled {
+            context.decide_after(0, &format!("a monitor of {} on {node} was cancelled", key.resource));
+            context.change_state(StateChange::RecurringCancelled { node, key });
         }
     }
 
