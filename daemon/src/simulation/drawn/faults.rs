@@ -43,6 +43,7 @@ fn live(seed: u64) {
         (std::mem::replace(&mut taken, number)..number).for_each(|_| life.world.take(life.world.next_step(end_ms).unwrap()));
         let mut world = life.world.clone();
         world.allows_twice |= life.has_any(&WITHOUT_PROTECTION);
+        world.allows_twice |= life.forbids_probes() && leaves_unknown_services(&world, &fault);
         world.record(0, Event::Note(format!("the fault {fault} strikes")));
         fault.strike(&mut world);
         world.run_for(UNREPAIRED_MS);
@@ -51,6 +52,16 @@ fn live(seed: u64) {
         if !world.allows_twice {
             check_knowledge(&mut world);
         }
+    }
+}
+
+/// Whether services outlive all daemons that know of them, so that only probes can find them (NODE-6, REMOTE-24).
+fn leaves_unknown_services(world: &World, fault: &Fault) -> bool {
+    match *fault {
+        Fault::Kill(node) => world.online() == [node],
+        Fault::PowerLoss(node) => world.online() == [node] && world.site.has_remotes,
+        Fault::Blackout => world.site.has_remotes,
+        _ => false,
     }
 }
 
@@ -66,13 +77,23 @@ fn recover(world: &mut World) {
     }
 }
 
-/// The cluster knows each service that runs on an online node, and each monitor in its history really runs.
+/// The cluster knows each service that runs on an online node, and each monitor in its history really runs. A node that is to be fenced
+/// is not probed, so it is left out.
 fn check_knowledge(world: &mut World) {
     let status = world.status(1);
-    let online: BTreeSet<u32> = status.nodes.iter().filter(|node| node.online).map(|node| number(&node.name)).collect();
+    let online: BTreeSet<u32> =
+        status.nodes.iter().filter(|node| node.online && !node.unclean).map(|node| number(&node.name)).collect();
     for state in world.document(1).section("status").unwrap().children_named("node_state") {
         let node = number(state.attr("uname").unwrap());
         let mut unknown: BTreeSet<&str> = world.machine(node).services.keys().map(|service| base_name(service)).collect();
+        // Until a migration is complete, only the history of its source shows the guest.
+        for entry in Entry::all_below(world.document(1).root()).filter(|entry| entry.is_successful("migrate_to")) {
+            let history = entry.element().parent().unwrap();
+            let is_last = Entry::all_in(history).all(|other| other.call() <= entry.call());
+            if is_last && entry.element().attr("migrate_target") == state.attr("uname") {
+                unknown.remove(history.id().unwrap());
+            }
+        }
         for entry in Entry::all_below(state).filter(|_| online.contains(&node)) {
             let service = entry.element().parent().unwrap().id().unwrap();
             if !(entry.is_successful("stop") || entry.is_probe() && entry.exit_status() == 7) {
@@ -106,4 +127,16 @@ fn a_plan_goes_on_to_connect_a_remote_node() {
 #[test]
 fn a_host_brings_the_states_of_its_remote_nodes_back_from_a_split() {
     live(305);
+}
+
+/// REMOTE-30: in this life, a remote node loses its host, and runs a service that no plan may probe there.
+#[test]
+fn a_new_host_finds_the_services_that_no_plan_probes() {
+    live(1_177);
+}
+
+/// EXEC-4: in these lives, a maintenance or a stop cancels a monitor while its first result is on its way.
+#[test]
+fn a_late_result_does_not_bring_back_a_cancelled_monitor() {
+    [2_194, 8_673].into_iter().for_each(live);
 }

@@ -1,6 +1,7 @@
 //! A cluster with drawn settings, and what people and services do to it.
 
 use fastrand::Rng;
+use pengine::record::has_failed_stop;
 use pengine_control::{AgentRequest, Change, Dampening, ExtendedRequest, Lifetime, NodeChange, Request, ResourceChange};
 use pengine_controller::compat::RequestDetails;
 
@@ -100,6 +101,10 @@ impl Life {
             }
         };
         if let Some(node) = self.chance.choice(self.world.online()) {
+            // Without probes, the cleanup of a failed stop forgets a running service, as it does under Pacemaker.
+            let is_cleanup = matches!(wish, Wish::Change(Change::Resource { change: ResourceChange::Cleanup { .. }, .. }));
+            self.world.allows_twice |=
+                is_cleanup && self.forbids_probes() && self.world.document(node).root().descendants().any(has_failed_stop);
             let request = self.world.send_wish(node, wish);
             self.world.run_while(QUIET_MS, |world| world.reply(node, request).is_none());
         }

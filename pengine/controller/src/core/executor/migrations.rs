@@ -86,8 +86,23 @@ pub(super) fn give_up_moves_of_connections(context: &mut Context) {
     }
 }
 
+/// Drops the source's history if a migration to a remote node was interrupted after its first half, so that both ends are probed.
+/// The scheduler would not count the guest as active on that node, and might start it elsewhere.
+fn give_up_migrations_to_remotes(context: &mut Context) {
+    for (resource, Migration { source, target }) in context.shared.migrations.clone() {
+        let entries = |node| context.document.history(node, &resource).into_iter().flat_map(Entry::all_in);
+        let has_left = entries(&source).max_by_key(|entry| entry.call()).is_some_and(|last| last.is_successful("migrate_to"));
+        let goes_on = entries(&target).any(|entry| entry.operation() == "migrate_from")
+            || context.commands.operations().any(|operation| operation.resource == resource);
+        if has_left && !goes_on && context.host_of(&target).is_some() && context.is_online(&source) {
+            context.change_state(StateChange::HistoriesRemoved { node: source, names: vec![resource] });
+        }
+    }
+}
+
 /// Has the targets of those migrations probed that no history tells of any more.
 pub(super) fn probe_after_lost_migrations(context: &mut Context) {
+    give_up_migrations_to_remotes(context);
     let is_lost = |(resource, migration): &(&String, &Migration)| {
         let mut entries =
             context.document.history(&migration.source, resource).into_iter().flat_map(|history| history.children());

@@ -24,9 +24,10 @@ use serde::{Deserialize, Serialize};
 
 use super::context::Context;
 use super::members::restarts::awaited_daemons;
+use super::open_commands::Purpose;
 use super::remotes::reconnection::is_reconnecting;
 use super::shared::TransitionKey;
-use super::{ClusterOption, Operation, WorkerReport};
+use super::{ClusterOption, Operation, Work, WorkerReport};
 use backoff::Backoff;
 use decision_timer::DecisionTimer;
 use runner::TransitionRunner;
@@ -86,6 +87,8 @@ pub(super) enum ExecutorInput {
     },
     /// No operation that was commanded on this node will report any more: it was fenced, or its connection has changed.
     NodeUnreachable(String),
+    /// Run these operations without a plan, in place of some whose results were lost.
+    Resume(Vec<Operation>),
     GiveUpLateCommands,
     SendInheritedNotifications,
     /// Members are gone. The transitions end here, except for the notifications that they owe.
@@ -122,6 +125,11 @@ impl Executor {
             }
             ExecutorInput::ActionEnded { place, success } => self.end_action(context, place, success),
             ExecutorInput::NodeUnreachable(node) => self.give_up_operations_on(context, &node),
+            ExecutorInput::Resume(operations) => {
+                for operation in operations {
+                    context.command(operation.node.clone(), Work::Operation(Box::new(operation)), Some(Purpose::Earlier));
+                }
+            }
             ExecutorInput::GiveUpLateCommands => self.give_up_late_commands(context),
             ExecutorInput::SendInheritedNotifications => self.send_inherited_notifications(context),
             ExecutorInput::BeginTerm => self.begin_term(context),

@@ -13,6 +13,7 @@ use crate::core::context::Context;
 use crate::core::fencing::fencing_actions;
 use crate::core::members::restarts::expects_daemons;
 use crate::core::open_commands::Purpose;
+use crate::core::remotes::reconnection::expects_reconnections;
 use crate::core::shared::{ActionKey, NotificationChange, OwedStep, SharedChange, TransitionKey};
 use crate::core::{Operation, Work};
 
@@ -44,7 +45,7 @@ impl Executor {
         }
         for transition in std::mem::take(&mut self.inherited) {
             // The next daemon of a node brings the results that the crashed one owed, and is notified in its place.
-            let waits = expects_daemons(context);
+            let waits = expects_daemons(context) || expects_reconnections(context);
             while take_ready_steps(context, &transition, waits) {}
             if !waits && running_actions(context, &transition).is_empty() {
                 note_end(context, transition);
@@ -84,12 +85,13 @@ fn running_actions(context: &Context, transition: &TransitionKey) -> BTreeSet<u3
     keys.filter(|key| key.transition == *transition).map(|key| key.action).collect()
 }
 
-/// Takes the steps whose inputs have succeeded. Returns whether there were any. `waits`: absent nodes may still come.
+/// Takes the steps whose inputs have succeeded. Returns whether there were any. `waits`: absent nodes may still come, and remote
+/// nodes may lack their channels.
 fn take_ready_steps(context: &mut Context, transition: &TransitionKey, waits: bool) -> bool {
     let Some(steps) = context.shared.notifications.steps(transition) else { return false };
     let running = running_actions(context, transition);
     let is_ready = |(action, step): &(&u32, &OwedStep)| match step {
-        OwedStep::Notification { operation, .. } if waits && !context.is_online(&operation.node) => false,
+        OwedStep::Notification { operation, .. } if waits && !context.members.online().has(&operation.node) => false,
         OwedStep::Pseudo { inputs } | OwedStep::Notification { inputs, .. } => {
             !running.contains(action) && inputs.iter().all(|input| !steps.contains_key(input))
         }

@@ -7,7 +7,7 @@ use pengine_control::Happening;
 
 use super::channel::{ChannelEnd, Greeting};
 use super::paused_guests::set_paused;
-use super::reconnection::{interrupted_monitors, track_monitor};
+use super::reconnection::{interrupted_monitors, resumed_operations, track_monitor};
 use super::state::RemoteChange;
 use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_transient_attribute};
 use crate::core::configurator::{ConfigurationChange, ConfiguratorInput, PendingChange};
@@ -19,8 +19,8 @@ use crate::core::operation::REPORTED_FAILURE;
 use crate::core::shared::{RemotesChange, SharedChange};
 use crate::core::status_change::{SHUTDOWN_LOCK, histories_in, may_be_probed_again};
 use crate::core::{
-    Answer, CallEnd, CallResult, Caller, Forget, Operation, RecurringKey, StartedInstances, StateChange, Terms, Work,
-    configured_nodes, recording,
+    Answer, CallEnd, CallResult, Caller, Forget, NO_TRANSITION, Operation, RecurringKey, StartedInstances, StateChange, Terms,
+    Work, configured_nodes, recording,
 };
 use crate::rejection::Rejection;
 
@@ -189,8 +189,14 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     let stays_failed = |history| !has_restarted && has_failed_stop(history) && !has_pending_stop(history);
     // Only the channel was interrupted, so the cluster still knows what runs there, even where it may not probe (NODE-51).
     let continues = operation.is_probe() && was_up && !has_restarted;
-    let is_known =
-        |history| continues && !may_be_probed_again(history) && !Entry::all_in(history).any(|entry| entry.is_pending());
+    let resumed = if continues && operation.transition == NO_TRANSITION { resumed_operations(context, node) } else { Vec::new() };
+    let is_known = |history: ElementRef<'_>| {
+        let instance = history.id().unwrap_or_default();
+        if Entry::all_in(history).any(|entry| entry.is_pending()) {
+            return resumed.iter().any(|again| again.resource == instance && !again.is_probe());
+        }
+        continues && !may_be_probed_again(history)
+    };
     let is_kept = |history| is_known(history) || stays_failed(history) || ElementRef::attr(history, SHUTDOWN_LOCK).is_some();
     let dropped = histories_on(context, node).filter(|&history| !is_kept(history));
     let (stopping, others): (Vec<_>, Vec<_>) = dropped.partition(|&history| has_pending_stop(history));
@@ -217,6 +223,8 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     for monitor in monitors {
         context.command(operation.node.clone(), Work::Operation(Box::new(monitor)), None);
     }
+    // This has to come after the executor has given up the operations of the old channel.
+    context.tell(ExecutorInput::Resume(resumed));
     if context.shared.remotes.instances_on(node).next().is_some() {
         context.share(SharedChange::Remotes(RemotesChange::Probing { node: node.clone(), is_on: true }));
     }

@@ -12,8 +12,9 @@ use crate::core::attributes::{newest_attribute, number};
 use crate::core::context::Context;
 use crate::core::executor::failure_counts::clear_fail_counts;
 use crate::core::members::older_nodes::kept_remote;
+use crate::core::open_commands::Purpose;
 use crate::core::shared::{RemotesChange, SharedChange};
-use crate::core::{AgentCall, Operation};
+use crate::core::{AgentCall, Operation, Work, base_name};
 
 /// How long after its last failed start the connection to a node that has shut down may be tried again, in seconds.
 const RETRY_S: i64 = 5 * 60;
@@ -93,9 +94,40 @@ pub(in crate::core) fn allow_reconnection(context: &Context, operation: &mut Ope
     }
 }
 
+/// Probes the instances that were running on a node before it was connected again, if the configuration keeps the plan from that.
+/// They would otherwise be started a second time (REMOTE-30).
+fn probe_forgotten_instances(context: &mut Context, plan: &Plan) {
+    let mut probes = Vec::new();
+    for node in context.shared.remotes.probing().iter().filter(|node| context.online_nodes().any(|online| online == *node)) {
+        let planned = plan.steps.iter().filter(|step| step.is_probe() && step.node() == Some(node)).map(PlanStep::primitive);
+        let running = context.commands.operations().filter(|open| open.node == *node).map(|open| base_name(&open.resource));
+        let covered: BTreeSet<&str> = planned.chain(running).collect();
+        for instance in context.shared.remotes.instances_on(node) {
+            if !covered.contains(base_name(&instance.resource)) && context.document.history(node, &instance.resource).is_none() {
+                let mut probe = instance.probe(node);
+                let last = context.shared.remotes.begun.get(node).and_then(|begun| begun.get(&instance.resource));
+                let parameters = last.into_iter().flat_map(|last| last.operation.parameters.clone());
+                probe.parameters.extend(parameters.filter(|(name, _)| describes_clone(name)));
+                probes.push(probe);
+            }
+        }
+    }
+    for probe in probes {
+        context.command(probe.node.clone(), Work::Operation(Box::new(probe)), Some(Purpose::Earlier));
+    }
+}
+
+/// Agents that have to be cloned fail without these parameters.
+fn describes_clone(parameter: &str) -> bool {
+    parameter.strip_prefix("CRM_meta_").is_some_and(|name| {
+        matches!(name, "notify" | "globally_unique") || ["clone", "master", "promot"].iter().any(|word| name.starts_with(word))
+    })
+}
+
 /// The probes that have to come before all else, because the plan takes running services on remote nodes for stopped: those on nodes
 /// that were connected again, and those of the connections and launchers of connected nodes.
 pub(in crate::core) fn urgent_probes(context: &mut Context, plan: &mut Plan) -> BTreeSet<u32> {
+    probe_forgotten_instances(context, plan);
     let planned = plan.steps.iter().filter(|step| step.is_probe()).filter_map(PlanStep::node);
     let running = context.commands.operations().filter(|open| open.is_probe()).map(|open| open.node.as_str());
     let probed: BTreeSet<&str> = planned.chain(running).collect();

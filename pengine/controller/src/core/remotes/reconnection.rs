@@ -10,6 +10,9 @@ use crate::core::open_commands::Purpose;
 use crate::core::shared::{RemotesChange, SharedChange};
 use crate::core::{AgentCall, CallResult, NO_TRANSITION, Operation, Work};
 
+/// For how long after its timeout an operation is still resumed, in seconds. Later, people may have acted by hand.
+const RESUMABLE_S: i64 = 30;
+
 /// Has the hosts connect again. Without quorum, other nodes may have taken their place (REMOTE-33).
 pub(in crate::core) fn reconnect(context: &mut Context) {
     let probes = context.shared.remotes.reconnections.clone();
@@ -32,6 +35,35 @@ pub(in crate::core) fn reconnect(context: &mut Context) {
 pub(in crate::core) fn is_reconnecting(context: &Context) -> bool {
     let mut unplanned = context.commands.operations().filter(|open| open.transition == NO_TRANSITION);
     context.acts_as_with_quorum() && unplanned.any(|open| open.parameters.contains_key(AgentCall::MAY_RECONNECT))
+}
+
+/// Whether any channel is yet to be opened again.
+pub(in crate::core) fn expects_reconnections(context: &Context) -> bool {
+    !context.shared.remotes.reconnections.is_empty() || is_reconnecting(context)
+}
+
+/// The operations that stand in for those on a remote node whose results were lost with its channel (NODE-54).
+///
+/// The remote daemon runs one operation of a resource at a time. So a repetition waits for the first run, and then finds its work
+/// done. Only `migrate_to` would fail then, so a probe takes its place, and gets its time.
+pub(super) fn resumed_operations(context: &Context, node: &str) -> Vec<Operation> {
+    let mut resumed = Vec::new();
+    for begun in context.shared.remotes.begun.get(node).into_iter().flat_map(|begun| begun.values()) {
+        let operation = &begun.operation;
+        let mut entries = context.document.history(node, &operation.resource).into_iter().flat_map(Entry::all_in);
+        let is_pending = entries.any(|entry| entry.is_pending() && entry.operation() == operation.action);
+        let is_recent = context.now.epoch_s.saturating_sub(begun.at) <= i64::from(operation.timeout_ms / 1000) + RESUMABLE_S;
+        if !is_pending || !is_recent {
+            continue;
+        }
+        if operation.action != "migrate_to" {
+            resumed.push(operation.clone());
+        } else if let Some(instance) = context.shared.remotes.instance(node, &operation.resource) {
+            let probe = instance.probe(node);
+            resumed.push(Operation { timeout_ms: probe.timeout_ms.saturating_add(operation.timeout_ms), ..probe });
+        }
+    }
+    resumed
 }
 
 /// Remembers a monitor on a remote node, if the next daemon of its host could continue.

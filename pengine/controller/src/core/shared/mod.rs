@@ -25,7 +25,7 @@ pub use remotes::{RemotesChange, SharedRemotes};
 pub use restarts::{DaemonRestart, DelayedAttribute, KeptFailure, KeptRemote, KeptState, ReportCount, RestartStage};
 
 use super::status_change::StatusChange;
-use super::{Caller, Document};
+use super::{Caller, Document, RemoteState};
 
 /// State that all nodes have beside the document.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -154,7 +154,14 @@ impl SharedState {
             SharedChange::Removals(removals) => self.removals.clone_from(removals),
             SharedChange::Restart { node, restart } => drop(self.restarts.insert(node.clone(), restart.clone())),
             SharedChange::Remotes(change) => self.remotes.apply(change),
-            SharedChange::Status(change) => document.apply_status_change(change),
+            SharedChange::Status(change) => {
+                if let StatusChange::OperationPending { operation, at } = change
+                    && RemoteState::of(document.cib(), &operation.node).is_some()
+                {
+                    self.remotes.note_beginning(operation, *at);
+                }
+                document.apply_status_change(change);
+            }
         }
     }
 

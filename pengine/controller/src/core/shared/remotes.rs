@@ -17,9 +17,20 @@ pub struct SharedRemotes {
     /// The monitors that have succeeded, by node and [`Operation::key`]. Some may have been cancelled, which the history shows.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) monitors: BTreeMap<String, BTreeMap<String, Operation>>,
+    /// The last change of each instance's role that was commanded, by node and name. The history shows whether it is still pending.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) begun: BTreeMap<String, BTreeMap<String, BegunOperation>>,
     /// The probes with which hosts are to connect again after a crash of their daemons.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) reconnections: Vec<Operation>,
+}
+
+/// An operation that was commanded on a remote node.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct BegunOperation {
+    pub(crate) operation: Operation,
+    /// When, in seconds since the epoch.
+    pub(crate) at: i64,
 }
 
 /// A change of that.
@@ -58,7 +69,7 @@ impl SharedRemotes {
         self.instances.get(node)?.get(resource)
     }
 
-    /// Takes the instances and monitors on a node from the other side, unless some are known.
+    /// Takes the instances and operations on a node from the other side, unless some are known.
     pub(crate) fn add_instances_on(&mut self, node: &str, theirs: &Self) {
         if let Some(instances) = theirs.instances.get(node) {
             self.instances.entry(node.to_owned()).or_insert_with(|| instances.clone());
@@ -66,6 +77,14 @@ impl SharedRemotes {
         if let Some(monitors) = theirs.monitors.get(node) {
             self.monitors.entry(node.to_owned()).or_insert_with(|| monitors.clone());
         }
+        if let Some(begun) = theirs.begun.get(node) {
+            self.begun.entry(node.to_owned()).or_insert_with(|| begun.clone());
+        }
+    }
+
+    pub(super) fn note_beginning(&mut self, operation: &Operation, at: i64) {
+        let begun = BegunOperation { operation: operation.clone(), at };
+        self.begun.entry(operation.node.clone()).or_default().insert(operation.resource.clone(), begun);
     }
 
     pub(crate) fn probing(&self) -> &BTreeSet<String> {
@@ -81,6 +100,9 @@ impl SharedRemotes {
                 if let Some(monitors) = self.monitors.get_mut(node).filter(|_| instance.is_none()) {
                     monitors.retain(|_, monitor| monitor.resource != *resource);
                 }
+                if let Some(begun) = self.begun.get_mut(node).filter(|_| instance.is_none()) {
+                    begun.remove(resource);
+                }
             }
             RemotesChange::Monitor(monitor) => {
                 self.monitors.entry(monitor.node.clone()).or_default().insert(monitor.key(), (**monitor).clone());
@@ -91,6 +113,7 @@ impl SharedRemotes {
             RemotesChange::Forgotten { node } => {
                 self.instances.remove(node);
                 self.monitors.remove(node);
+                self.begun.remove(node);
                 self.probing.remove(node);
             }
         }
