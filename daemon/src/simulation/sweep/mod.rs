@@ -291,3 +291,13 @@ fn the_wait_for_a_watchdog_is_long_enough_and_no_longer() {
         assert!(!failures(7_000).is_empty(), "{} would be safe with a wait that is 7 s shorter", cluster.name);
     }
 }
+
+/// NODE-50: the cluster goes on waiting if the next daemon crashes, too, at any step of its return.
+#[test]
+fn a_second_crash_during_the_return_gets_nobody_fenced() {
+    let script = SCRIPTS.iter().find(|script| script.name == "host-restart").unwrap();
+    let cluster = CLUSTERS.into_iter().find(|cluster| cluster.name == "qdevice").unwrap();
+    let all = Selection::Share { faults: vec![1], detours: u64::MAX };
+    let (cases, failures) = Sweep::new(all, |fault| *fault == Fault::Crash(1)).run(&[(script, cluster)]);
+    assert!(cases > 0 && failures.is_empty(), "{failures:?}");
+}

@@ -93,7 +93,7 @@ impl<'m> Continuation<'m> {
         let probes =
             self.memo().into_iter().flat_map(|memo| memo.work.instances.values()).map(|instance| instance.probe(self.node));
         shared.remotes.reconnections.extend(probes.filter(Operation::is_connection));
-        shared.end_wait_for(self.node);
+        shared.forgo_probes_of(self.node);
         shared.reports.insert(self.node.to_owned(), ReportCount { series: series.to_owned(), handled: self.handled() });
     }
 

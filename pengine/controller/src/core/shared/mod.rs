@@ -187,10 +187,11 @@ impl SharedState {
         self.start_wait == StartWait::Over
     }
 
-    pub(crate) fn end_wait_for(&mut self, node: &str) {
-        if let Some(restart) = self.restarts.get_mut(node).filter(|restart| matches!(restart.stage, RestartStage::Awaited { .. }))
-        {
-            restart.stage = RestartStage::Over;
+    /// Keeps the coordinator from probing a node whose daemon continues. The wait goes on until the coordinator counts that node as online,
+    /// because the daemon may crash again before that.
+    pub(crate) fn forgo_probes_of(&mut self, node: &str) {
+        if let Some(DaemonRestart { stage: RestartStage::Awaited { boot, .. }, .. }) = self.restarts.get_mut(node) {
+            *boot = None;
         }
     }
 
