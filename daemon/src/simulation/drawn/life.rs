@@ -101,7 +101,7 @@ impl Life {
             }
         };
         if let Some(node) = self.chance.choice(self.world.online()) {
-            // Without probes, the cleanup of a failed stop forgets a running service, as it does under Pacemaker.
+            // Without probes, the cleanup of a failed stop makes the cluster forget a running service.
             let is_cleanup = matches!(wish, Wish::Change(Change::Resource { change: ResourceChange::Cleanup { .. }, .. }));
             self.world.allows_twice |=
                 is_cleanup && self.forbids_probes() && self.world.document(node).root().descendants().any(has_failed_stop);

@@ -136,12 +136,12 @@ impl MoveArgs {
         if moved.as_ref().is_err_and(|error| error.is_stale) {
             return moved.map(drop);
         }
-        // The constraint must go also if the move has failed. If it was never saved, nothing has to go.
         let may_remain = |error: CommandError| {
             let advice =
                 format!("The move's constraint may remain. To remove it, run 'pengine resource clear {}'", wish.resource);
             CommandError { message: format!("{}\n{advice}", error.message), ..error }
         };
+        // The constraint must go also if the move has failed. If it was never saved, nothing has to go.
         let is_saved = moved.is_ok() || daemon.status().map_err(may_remain)?.version.epoch != version.epoch;
         let cleared = is_saved.then(|| args.carry_out(daemon, &Submission::from(clear.clone()).by_constraints(clear), deadline));
         // The wait after the removal may have timed out, too.

@@ -173,7 +173,7 @@ impl Executor {
         if !(expected && is_first) {
             context.request_decision(&cause);
         }
-        // The result has crossed the cancellation. No plan would start a monitor that the history lists (EXEC-4).
+        // The monitor was cancelled while its result was on its way. If the history listed it, no plan would start it again (EXEC-4).
         if let Some(key) = cancelled {
             context.decide_after(0, &format!("a monitor of {} on {node} was cancelled", key.resource));
             context.change_state(StateChange::RecurringCancelled { node, key });

@@ -94,7 +94,7 @@ pub(in crate::core) fn allow_reconnection(context: &Context, operation: &mut Ope
     }
 }
 
-/// Probes the instances that were running on a node before it was connected again, if the configuration keeps the plan from that.
+/// Probes the instances that were running on a node before it was connected again, where the configuration forbids planned probes.
 /// They would otherwise be started a second time (REMOTE-30).
 fn probe_forgotten_instances(context: &mut Context, plan: &Plan) {
     let mut probes = Vec::new();

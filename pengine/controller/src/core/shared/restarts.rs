@@ -33,7 +33,7 @@ pub enum RestartStage {
     /// The cluster waits for the next daemon.
     Awaited {
         until: Deadline,
-        /// The boot of the machine at the crash.
+        /// The boot of the machine at the crash. It is cleared if `kept` must not be restored, as for a daemon that continues.
         boot: Option<String>,
         /// Empty unless the cluster has older nodes.
         kept: KeptState,

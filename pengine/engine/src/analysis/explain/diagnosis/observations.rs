@@ -24,7 +24,7 @@ pub(crate) enum Observation {
     WaitsForAll { absent: Vec<String> },
     /// One of two nodes has lost the quorum with the other.
     NoQuorumAlone,
-    /// Corosync has lost a node. The CIB of `pengined` shows a daemon that has not returned in the same way.
+    /// Corosync has lost a node. Under `pengined`, the CIB looks the same if only the node's daemon has exited.
     LostToken { node: String, may_be_daemon: bool },
     /// A node was lost in the middle of an operation.
     Interrupted { node: String, resource: String, operation: String, reading: Option<&'static Reading> },
