@@ -43,7 +43,7 @@ fn live(seed: u64) {
         (std::mem::replace(&mut taken, number)..number).for_each(|_| life.world.take(life.world.next_step(end_ms).unwrap()));
         let mut world = life.world.clone();
         world.allows_twice |= life.has_any(&WITHOUT_PROTECTION);
-        world.allows_twice |= life.forbids_probes() && leaves_unknown_services(&world, &fault);
+        world.allows_twice |= life.forbids_probes() && leaves_unknown_services(&life, &fault);
         world.record(0, Event::Note(format!("the fault {fault} strikes")));
         fault.strike(&mut world);
         world.run_for(UNREPAIRED_MS);
@@ -56,9 +56,11 @@ fn live(seed: u64) {
 }
 
 /// Whether services outlive all daemons that know of them, so that only probes can find them (NODE-6, REMOTE-24).
-fn leaves_unknown_services(world: &World, fault: &Fault) -> bool {
+fn leaves_unknown_services(life: &Life, fault: &Fault) -> bool {
+    let world = &life.world;
+    let limits_discovery = life.has_any(&[("resource-discovery", "never"), ("resource-discovery", "exclusive")]);
     match *fault {
-        Fault::Kill(node) => world.online() == [node],
+        Fault::Kill(node) => world.online() == [node] && (limits_discovery || world.site.has_remotes),
         Fault::PowerLoss(node) => world.online() == [node] && world.site.has_remotes,
         Fault::Blackout => world.site.has_remotes,
         _ => false,

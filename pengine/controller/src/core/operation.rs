@@ -80,6 +80,12 @@ impl RecurringKey {
         format!("{}_{}_{}", self.resource, self.action, self.interval_ms)
     }
 
+    /// Whether the history of its resource says that it runs.
+    pub(super) fn is_listed_in(&self, history: ElementRef<'_>) -> bool {
+        let name = self.name();
+        history.children().any(|entry| entry.id() == Some(&name))
+    }
+
     /// The recurring operations that the history of a resource has.
     pub(super) fn all_in<'c>(history: ElementRef<'c>, resource: &'c str) -> impl Iterator<Item = Self> + 'c {
         history.children().filter_map(move |entry| {

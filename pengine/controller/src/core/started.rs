@@ -33,7 +33,7 @@ pub struct StartedInstance {
 }
 
 impl StartedInstance {
-    fn of(operation: &Operation) -> Self {
+    pub(super) fn of(operation: &Operation) -> Self {
         let parameters = operation.parameters.iter().filter(|(name, _)| is_parameter(name));
         Self {
             resource: operation.resource.clone(),

@@ -196,7 +196,9 @@ fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
     let plan = without_unreachable_operations(context, without_connecting_in_maintenance(context, plan));
     let plan = without_restarts_of_stranded_guests(context, plan);
     // Starts wait for the probes on a pending node, but promotions don't. Its daemon may have crashed and left a primary (NODE-6).
-    let plan = plan.without(|step| step.verb == Verb::Promote && has_unseen_pending_node(context));
+    let has_probes = context.document.named_option(&["enable-startup-probes"]).and_then(pengine::cib::parse_bool) != Some(false);
+    let is_unguarded = |step: &PlanStep| step.verb == Verb::Promote || (step.verb == Verb::Start && !has_probes);
+    let plan = plan.without(|step| is_unguarded(step) && has_unseen_pending_node(context));
     let hiding = clears_that_hide_failures(context, &plan);
     plan.without(|step| starts_departed_guest(context, step) || hiding.contains(&step.id))
 }

@@ -25,10 +25,10 @@ fn counts_as_success(operation: &Operation, result: &CallResult) -> bool {
     operation.is_expected(result) || (operation.ignores_failure() && !operation.is_probe())
 }
 
-/// Takes a monitor off the delayed ones, because its first result has come. Returns whether it is still meant to run.
-fn claim_first_result(context: &mut Context, node: &str, key: &RecurringKey) -> bool {
+/// Takes a monitor off the delayed ones, because it has a result. Returns whether it is still meant to run.
+fn claim_result(context: &mut Context, node: &str, key: &RecurringKey) -> bool {
     let history = context.document.indexed_history(node, &key.resource);
-    let is_listed = history.is_some_and(|history| history.children().any(|entry| entry.id() == Some(&key.name())));
+    let is_listed = history.is_some_and(|history| key.is_listed_in(history));
     // A new coordinator learns from its first plan which monitors are delayed.
     context.commands.remove_delayed(node, key.clone()) || is_listed || context.counters.decisions == 0
 }
@@ -158,8 +158,7 @@ impl Executor {
     ) {
         // A failure is left uncounted only if a transition waits for the result (EXEC-7).
         operation.count_any_failure();
-        let first_of = operation.recurring_key().filter(|_| is_first);
-        let cancelled = first_of.filter(|key| !claim_first_result(context, &operation.node, key));
+        let cancelled = operation.recurring_key().filter(|key| !claim_result(context, &operation.node, key));
         let node = operation.node.clone();
         let expected = operation.is_expected(&result);
         self.publish_result(context, &operation, &result, expected);

@@ -189,7 +189,11 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     let stays_failed = |history| !has_restarted && has_failed_stop(history) && !has_pending_stop(history);
     // Only the channel was interrupted, so the cluster still knows what runs there, even where it may not probe (NODE-51).
     let continues = operation.is_probe() && was_up && !has_restarted;
-    let resumed = if continues && operation.transition == NO_TRANSITION { resumed_operations(context, node) } else { Vec::new() };
+    let resumed = if has_restarted {
+        Vec::new()
+    } else {
+        resumed_operations(context, node, continues && operation.transition == NO_TRANSITION)
+    };
     let is_known = |history: ElementRef<'_>| {
         let instance = history.id().unwrap_or_default();
         if Entry::all_in(history).any(|entry| entry.is_pending()) {

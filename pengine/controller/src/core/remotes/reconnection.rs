@@ -8,7 +8,7 @@ use crate::core::agent::START_DELAY;
 use crate::core::context::Context;
 use crate::core::open_commands::Purpose;
 use crate::core::shared::{RemotesChange, SharedChange};
-use crate::core::{AgentCall, CallResult, NO_TRANSITION, Operation, Work};
+use crate::core::{AgentCall, CallResult, NO_TRANSITION, Operation, StartedInstance, Work};
 
 /// For how long after its timeout an operation is still resumed, in seconds. Later, people may have acted by hand.
 const RESUMABLE_S: i64 = 30;
@@ -45,8 +45,9 @@ pub(in crate::core) fn expects_reconnections(context: &Context) -> bool {
 /// The operations that stand in for those on a remote node whose results were lost with its channel (NODE-54).
 ///
 /// The remote daemon runs one operation of a resource at a time. So a repetition waits for the first run, and then finds its work
-/// done. Only `migrate_to` would fail then, so a probe takes its place, and gets its time.
-pub(super) fn resumed_operations(context: &Context, node: &str) -> Vec<Operation> {
+/// done. Only `migrate_to` would fail then, so a probe takes its place, and gets its time. Such a probe is all that a new connection
+/// sends, because the plan that wanted the operation is out of date by then.
+pub(super) fn resumed_operations(context: &Context, node: &str, is_reconnection: bool) -> Vec<Operation> {
     let mut resumed = Vec::new();
     for begun in context.shared.remotes.begun.get(node).into_iter().flat_map(|begun| begun.values()) {
         let operation = &begun.operation;
@@ -56,10 +57,11 @@ pub(super) fn resumed_operations(context: &Context, node: &str) -> Vec<Operation
         if !is_pending || !is_recent {
             continue;
         }
-        if operation.action != "migrate_to" {
+        if is_reconnection && operation.action != "migrate_to" {
             resumed.push(operation.clone());
-        } else if let Some(instance) = context.shared.remotes.instance(node, &operation.resource) {
-            let probe = instance.probe(node);
+        } else if operation.action != "stop" {
+            let known = context.shared.remotes.instance(node, &operation.resource);
+            let probe = known.map_or_else(|| StartedInstance::of(operation).probe(node), |instance| instance.probe(node));
             resumed.push(Operation { timeout_ms: probe.timeout_ms.saturating_add(operation.timeout_ms), ..probe });
         }
     }
@@ -84,7 +86,7 @@ pub(super) fn interrupted_monitors(context: &Context, node: &str) -> Vec<Operati
         context.document.history(node, &monitor.resource).is_some_and(|history| {
             let is_healthy = Entry::last_failure_in(history).is_none() || has_healed_failure(history);
             is_healthy
-                && history.children().any(|entry| entry.id() == Some(&monitor.key()))
+                && monitor.recurring_key().is_some_and(|key| key.is_listed_in(history))
                 && !Entry::all_in(history).any(|entry| entry.is_pending())
         })
     };

@@ -201,9 +201,7 @@ impl SharedState {
         self.remotes.monitors.clear();
         self.copies = AttributeCopies::default();
         for node in std::mem::take(&mut self.reports).keys() {
-            if let Some(DaemonRestart { stage: RestartStage::Awaited { boot, .. }, .. }) = self.restarts.get_mut(node) {
-                *boot = None;
-            }
+            self.forgo_probes_of(node);
         }
     }
 
