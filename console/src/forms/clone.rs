@@ -1,6 +1,6 @@
 //! A new clone. The form for its meta attributes changes it later.
 
-use pengine::cib::{Accepts, CLONE_ATTRIBUTES, EditableCib, ElementRef, is_true};
+use pengine::cib::{Accepts, CLONE_ATTRIBUTES, ConfiguredResource, EditableCib, ElementRef, is_true};
 use pengine::crm_language::draft::Command;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
 use pengine_host::agents::addresses;
@@ -72,7 +72,7 @@ pub(super) fn check_setting(
     let refusal = |part: &ElementRef<'_>, reason| {
         Mistake::at(field, format!("{} can't be promoted. {reason}", part.id().unwrap_or_default()))
     };
-    if let Some(part) = parts.iter().find(|part| part.attr("class").is_some_and(|class| class != "ocf")) {
+    if let Some(part) = parts.iter().find(|part| ConfiguredResource::of(**part).class().is_some_and(|class| class != "ocf")) {
         return Err(refusal(part, "Only an OCF agent can do that."));
     }
     // An agent that this machine doesn't have may be on the nodes.

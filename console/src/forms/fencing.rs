@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use maud::{Markup, html};
-use pengine::cib::{EditableCib, ElementRef};
+use pengine::cib::{ConfiguredResource, EditableCib, ElementRef};
 use pengine::fencing::FenceSetup;
 use pengine::{Cib, Settings};
 use pengine_control::{Reply, Request};
@@ -99,7 +99,7 @@ fn device_list(session: &Session, cib: &EditableCib) -> Markup {
             ul.sentences {
                 @for id in ids {
                     li {
-                        span { a href=(service_path(id)) { (id) } " " small { (resource(cib, id).and_then(|device| device.attr("type")).unwrap_or_default()) } }
+                        span { a href=(service_path(id)) { (id) } " " small { (resource(cib, id).and_then(|device| ConfiguredResource::of(device).agent()).unwrap_or_default()) } }
                         a href=(form_path("device", Some(id))) aria-label={ "Fencing settings of " (id) } { "Fencing settings" }
                     }
                 }

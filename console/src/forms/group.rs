@@ -1,12 +1,12 @@
 //! A group, with the order of its members.
 
 use pengine::cib::edit::keep_switches;
-use pengine::cib::{EditableCib, ElementId, ElementRef};
+use pengine::cib::{ConfiguredResource, EditableCib, ElementId, ElementRef};
 
 use super::Subject;
 use super::clone::check_content;
 use super::form::{Extra, Field, Form, Layout, Mistake, Section};
-use super::names::{self, is_device, name_field, new_id, outermost, resource, sorted};
+use super::names::{self, name_field, new_id, outermost, resource, sorted};
 use super::values::Values;
 use crate::links::{CREATE, service_path};
 
@@ -31,7 +31,8 @@ impl Group {
 impl Subject for Group {
     fn form(&self, cib: &EditableCib) -> Form {
         let members = self.members(cib);
-        let free: Vec<ElementRef<'_>> = outermost(cib).filter(|top| top.name() == "primitive" && !is_device(top)).collect();
+        let free: Vec<ElementRef<'_>> =
+            outermost(cib).filter(|top| top.name() == "primitive" && !ConfiguredResource::of(*top).is_fence_device()).collect();
         let choices = sorted(members.iter().chain(&free).copied());
         let row = |at: usize| {
             let (name, label) = (format!("{MEMBER}{}", at + 1), format!("Member {}", at + 1));

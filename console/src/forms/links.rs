@@ -1,10 +1,10 @@
 //! The links from the page of a resource or node to its forms.
 
 use maud::{Markup, html};
-use pengine::cib::EditableCib;
+use pengine::cib::{ConfiguredResource, EditableCib};
 
 use super::constraints;
-use super::names::{is_device, resource};
+use super::names::resource;
 use crate::links::{encoded, form_path};
 use crate::session::{Rights, Session};
 
@@ -25,7 +25,7 @@ pub(crate) fn of_service(session: &Session, cib: &EditableCib, id: &str) -> Mark
     let may_be_cloned = is_outermost && matches!(element.name(), "primitive" | "group") && session.user.rights != Rights::Look;
     let forms = [
         (element.name() == "group", "group", "Members"),
-        (is_device(&element), "device", "Fencing settings"),
+        (ConfiguredResource::of(element).is_fence_device(), "device", "Fencing settings"),
         (element.name() == "primitive", "operations", "Operations"),
         (true, "meta", "Meta attributes"),
         (element.name() == "primitive", "needs", "Needed capacities"),

@@ -1,7 +1,7 @@
 //! The names that a form offers, and those that it gives.
 
 use pengine::cib::edit::{Ids, is_id, is_resource};
-use pengine::cib::{EditableCib, ElementRef};
+use pengine::cib::{ConfiguredResource, EditableCib, ElementRef};
 
 use super::form::{Field, Mistake};
 use super::values::Values;
@@ -44,12 +44,8 @@ pub(super) fn node_names(cib: &EditableCib) -> Vec<&str> {
     names
 }
 
-pub(super) fn is_device(element: &ElementRef<'_>) -> bool {
-    element.name() == "primitive" && element.attr("class") == Some("stonith")
-}
-
 pub(super) fn devices(cib: &EditableCib) -> Vec<&str> {
-    sorted(outermost(cib).flat_map(ElementRef::descendants).filter(is_device))
+    sorted(outermost(cib).flat_map(ElementRef::descendants).filter(|&at| ConfiguredResource::of(at).is_fence_device()))
 }
 
 /// The ids that are in use.

@@ -3,14 +3,14 @@
 use pengine::agent::SecretNames;
 use pengine::cib::edit::Sets;
 use pengine::cib::{
-    Accepts, CLONE_ATTRIBUTES, EditableCib, ElementId, ElementRef, FENCE_PARAMETERS, KnownOption, META_ATTRIBUTES, OTHER_OPTIONS,
-    SCHEDULER_OPTIONS, UNHEEDED_OPTIONS, parse_interval_ms,
+    Accepts, CLONE_ATTRIBUTES, ConfiguredResource, EditableCib, ElementId, ElementRef, FENCE_PARAMETERS, KnownOption,
+    META_ATTRIBUTES, OTHER_OPTIONS, SCHEDULER_OPTIONS, UNHEEDED_OPTIONS, parse_interval_ms,
 };
 
 use super::Subject;
 use super::clone::check_setting;
 use super::form::{Extra, Field, Form, Input, Layout, Mistake, Section};
-use super::names::{is_device, nodes, resource};
+use super::names::{nodes, resource};
 use super::values::Values;
 use crate::links::{FENCING, OPTIONS, node_path, service_path};
 
@@ -57,7 +57,9 @@ impl Pairs {
         let (purpose, owner) = match (kind, id) {
             ("meta", Some(id)) => (Purpose::Meta, of(resource(cib, id)?)),
             ("needs", Some(id)) => (Purpose::Needs, of(resource(cib, id)?)),
-            ("device", Some(id)) => (Purpose::Device, of(resource(cib, id).filter(is_device)?)),
+            ("device", Some(id)) => {
+                (Purpose::Device, of(resource(cib, id).filter(|&at| ConfiguredResource::of(at).is_fence_device())?))
+            }
             ("attributes", Some(name)) => (Purpose::NodeAttributes, of(node(name)?)),
             ("capacities", Some(name)) => (Purpose::Capacities, of(node(name)?)),
             ("options", None) => (Purpose::Options, Owner::Section("crm_config")),

@@ -16,7 +16,7 @@ pub(super) mod ocf_status {
     pub(in super::super) const UNIMPLEMENTED: i32 = 3;
     pub(in super::super) const NO_PERMISSION: i32 = 4;
     pub(in super::super) const NOT_INSTALLED: i32 = 5;
-    pub(in super::super) const NOT_RUNNING: i32 = 7;
+    pub(in super::super) use pengine::agent::NOT_RUNNING;
     pub(in super::super) const PROMOTED: i32 = 8;
 }
 

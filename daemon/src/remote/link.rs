@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use pengine::agent::NOT_RUNNING;
 use tokio::net::TcpStream;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, timeout};
@@ -22,7 +23,6 @@ const PAUSE: Duration = Duration::from_secs(1);
 const MAX_REFUSALS: usize = 3;
 
 const WRONG_ARGUMENTS: i32 = 2;
-const NOT_RUNNING: i32 = 7;
 
 /// What the task is told.
 #[derive(Debug)]

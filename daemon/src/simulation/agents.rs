@@ -13,6 +13,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use pengine::agent::NOT_RUNNING;
 use pengine_control::{AgentRequest, Dampening, Lifetime, Reply, Request};
 
 use super::chance::Span;
@@ -32,7 +33,6 @@ const USUAL_MS: u64 = 20;
 const KILL_MS: u64 = 5;
 /// How long a connection waits before it tries again, in milliseconds.
 const RETRY_MS: u64 = 1_000;
-const NOT_RUNNING: i32 = 7;
 const PROMOTED: i32 = 8;
 
 /// What a service does on a machine.

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, SystemTime};
 
 use pengine::Cib;
+use pengine::cib::ConfiguredResource;
 use pengine::transition::Work;
 use pengine_control::{Change, Request, ResourceChange};
 use pengine_controller::compat::call_of;
@@ -154,7 +155,8 @@ impl PracticeCluster {
         let status = self.controller.status();
         let resources = self.controller.cib().section("resources")?;
         let candidates = resources.children().chain(resources.descendants());
-        let services = candidates.filter(|element| element.name() == "primitive" && element.attr("class") != Some("stonith"));
+        let services =
+            candidates.filter(|element| element.name() == "primitive" && !ConfiguredResource::of(*element).is_fence_device());
         services
             .filter_map(|service| service.id())
             .find_map(|id| Some((id.to_owned(), status.running_on(id).first()?.to_string())))

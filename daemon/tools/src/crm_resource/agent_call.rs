@@ -5,6 +5,7 @@ use std::io::ErrorKind;
 use std::process::Command;
 use std::time::Duration;
 
+use pengine::agent::NOT_RUNNING;
 use pengine::agent::{AgentClass, AgentName, SecretNames, SecretValues};
 use pengine::cib::FEATURE_SET;
 use pengine_host::agents::{AgentCatalog, AgentFolders, EXIT_REASON_MARK, ocf_variables, unit_name};
@@ -14,7 +15,6 @@ use crate::session::ToolError;
 use crate::xml;
 
 const NOT_INSTALLED: u8 = 5;
-const NOT_RUNNING: u8 = 7;
 
 /// An agent with the parameters of a resource.
 #[derive(Debug)]
@@ -76,7 +76,9 @@ impl AgentCall {
         })?;
         let status = match (output.status.code().and_then(|code| u8::try_from(code).ok()), self.agent.class) {
             (Some(status), AgentClass::Ocf) | (Some(status @ 0), _) => status,
-            (Some(1..=3), AgentClass::Systemd | AgentClass::Service | AgentClass::Lsb) if action == "monitor" => NOT_RUNNING,
+            (Some(1..=3), AgentClass::Systemd | AgentClass::Service | AgentClass::Lsb) if action == "monitor" => {
+                NOT_RUNNING as u8
+            }
             _ => 1,
         };
         let [out, err] = [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes));

@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use pengine::agent::NOT_RUNNING;
 use pengine::careful::{Plan, PlanStep, Policy, Verb, decide};
 use pengine::{NodeMembership, NodeState};
 
 use super::{CallEnd, CallResult, Digests, Document, Now, Operation, RecordedResult, StateChange, base_name};
 
-/// The exit status of a monitor that finds its resource stopped.
-const NOT_RUNNING: i32 = 7;
 /// The exit status for an error without a known cause.
 const GENERIC_ERROR: i32 = 1;
 

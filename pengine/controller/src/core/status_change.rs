@@ -2,6 +2,7 @@
 //! variants.
 
 use pengine::Cib;
+use pengine::agent::NOT_RUNNING;
 use pengine::cib::{ElementId, ElementRef};
 use pengine::record::{AgentName, Entry, Outcome, StatusSection, TransitionKey};
 use serde::{Deserialize, Serialize};
@@ -15,7 +16,6 @@ use super::shared::KeptFailure;
 pub(super) const QUORUM_PANIC: &str = "no-quorum-panic";
 /// The attribute of a history that locks its resource to the node, and of an action that asks for that (HIST-75, FENCE-87).
 pub(super) const SHUTDOWN_LOCK: &str = "shutdown-lock";
-const NOT_RUNNING: i64 = 7;
 
 /// A change of the state.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -159,7 +159,7 @@ pub(super) fn last_demotion(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
 pub(super) fn ends_stopped(history: ElementRef<'_>) -> bool {
     let tells = |entry: &Entry<'_>| entry.interval_ms() == 0 && !entry.is_pending() && entry.operation() != "notify";
     let last = Entry::all_in(history).filter(tells).max_by_key(Entry::call);
-    last.is_none_or(|last| last.is_successful("stop") || (last.is_probe() && last.exit_status() == NOT_RUNNING))
+    last.is_none_or(|last| last.is_successful("stop") || (last.is_probe() && last.exit_status() == i64::from(NOT_RUNNING)))
 }
 
 /// Whether a history only says that its instance is stopped, so that nothing is lost with it.

@@ -1,5 +1,7 @@
 //! What the failures of well-known agents usually mean. Their exit reasons name the step that has failed, and seldom why.
 
+use super::model::NOT_RUNNING;
+
 /// An explanation, and what to do. Both are sentences without their final marks.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Reading {
@@ -149,8 +151,6 @@ const MISSING: Reading = Reading {
     meaning: "Something that the resource needs is missing on the node: the agent, a program, a unit or a file",
     remedy: "install it on the node, or ban the resource from there with resource-discovery=never",
 };
-/// The exit status for "not running".
-const NOT_RUNNING: i64 = 7;
 const UNIT_ENDED: Reading = Reading {
     meaning: "The unit was not active any more. Its process has exited, or something other than the cluster has stopped it",
     remedy: "run 'systemctl status' for the unit on the node. It must not be enabled, nor be restarted by packages or by log rotation",
@@ -179,7 +179,7 @@ impl Failed<'_> {
         KNOWN.iter().find(fits).map(|row| &row.reading).or(match (self.class, self.exit_status) {
             (_, Some(NOT_INSTALLED)) => Some(&MISSING),
             ("stonith", _) if matches!(self.operation, "start" | "monitor") => Some(&DEVICE),
-            ("systemd", Some(NOT_RUNNING)) => Some(&UNIT_ENDED),
+            ("systemd", Some(status)) if status == i64::from(NOT_RUNNING) => Some(&UNIT_ENDED),
             _ => None,
         })
     }

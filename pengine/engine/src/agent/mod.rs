@@ -30,7 +30,7 @@ pub(crate) use failures::slowness_reading;
 pub(crate) use failures::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount};
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};
 #[doc(hidden)]
-pub use model::{Activity, AgentModel, DataLock, Instance, Reply};
+pub use model::{Activity, AgentModel, DataLock, Instance, NOT_RUNNING, Reply};
 pub use name::{AgentClass, AgentName, AgentNameError};
 #[doc(hidden)]
 pub use needs::needs_all_nodes_at_start;

@@ -4,6 +4,9 @@ use super::attributes::AgentAttribute;
 use super::needs::{Need, has_need};
 use crate::cib::NameValues;
 
+/// The exit status with which an agent says that its resource doesn't run.
+pub const NOT_RUNNING: i32 = 7;
+
 /// The facts about the agent of one instance, from the tables of attributes and needs.
 #[derive(Debug, Clone)]
 #[doc(hidden)]
@@ -68,7 +71,7 @@ impl Reply {
         match self {
             Self::Done | Self::Found(Activity::Running) => 0,
             Self::NotRunning | Self::Locked => 1,
-            Self::Found(Activity::Stopped) => 7,
+            Self::Found(Activity::Stopped) => NOT_RUNNING,
             Self::Found(Activity::Promoted) => 8,
         }
     }

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::agent::{is_kept_by_agent, is_setting_of_agent};
 use crate::analysis::check::is_option;
 use crate::cib::edit::{OPTIONS_SET, Sets, pairs_named};
-use crate::cib::{EditableCib, ElementId, ElementRef};
+use crate::cib::{ConfiguredResource, EditableCib, ElementId, ElementRef};
 use crate::read::history::matching::base_name;
 
 /// A permanent attribute of a node, or a cluster property.
@@ -114,10 +114,8 @@ struct Primitive<'c> {
 impl<'c> Agents<'c> {
     fn of(cib: &'c EditableCib) -> Self {
         let elements = || cib.section("configuration").into_iter().flat_map(ElementRef::descendants);
-        let templates: BTreeMap<_, _> =
-            elements().filter(|at| at.name() == "template").filter_map(|at| at.id().zip(at.attr("type"))).collect();
         let primitive = |at: ElementRef<'c>| {
-            let agent = at.attr("type").or_else(|| templates.get(at.attr("template")?).copied())?;
+            let agent = ConfiguredResource::of(at).agent()?;
             let has_instances = at.ancestry().any(|whole| matches!(whole.name(), "clone" | "master" | "bundle"));
             Some(Primitive { id: at.id()?, agent, has_instances })
         };

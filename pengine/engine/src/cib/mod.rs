@@ -1,6 +1,7 @@
 //! The CIB: parses and upgrades the document, and reads its options, name-value sets, rules and times.
 
 mod attributes;
+mod configured;
 mod datetime;
 mod document;
 // Only the programs of this project need it.
@@ -47,7 +48,7 @@ pub use write::write_xml;
 
 // Only the programs of this project need these.
 #[doc(hidden)]
-pub use {datetime::parse_configured_time, document::TIME_ZONE, monitor_on_exit::MonitorOnExit};
+pub use {configured::ConfiguredResource, datetime::parse_configured_time, document::TIME_ZONE, monitor_on_exit::MonitorOnExit};
 
 // Programs that use the library don't need these items. They stay public, because earlier versions had them.
 #[doc(hidden)]

@@ -216,7 +216,9 @@ pub fn resources_share_capacity(cib: &Cib) -> bool {
 #[must_use]
 #[doc(hidden)]
 pub fn makes_node(element: ElementRef<'_>) -> bool {
-    element.name() == "bundle" || element.attr("type") == Some("remote") || element.attr("name") == Some("remote-node")
+    element.name() == "bundle"
+        || super::ConfiguredResource::of(element).agent() == Some("remote")
+        || element.attr("name") == Some("remote-node")
 }
 
 /// Whether the members of a group have neither an order nor a common node.

@@ -1,10 +1,10 @@
 //! Reads single values of a configuration.
 
 use super::{CALLER_DEVICE, Config};
-use crate::cib::ElementRef;
 use crate::cib::edit::{is_resource, pairs_named};
+use crate::cib::{ConfiguredResource, ElementRef};
 
-/// A resource of a [`Config`], with the values that are written in it. It shows no defaults, and evaluates no rules.
+/// A resource of a [`Config`], with the values that are written in it or in its template. It shows no defaults, and evaluates no rules.
 #[derive(Debug, Clone, Copy)]
 pub struct ResourceView<'c>(ElementRef<'c>);
 
@@ -51,25 +51,25 @@ impl<'c> ResourceView<'c> {
     /// Its [kind](super::Resource::kind), or the name of its agent. A group has none.
     #[must_use]
     pub fn kind(self) -> Option<&'c str> {
-        self.0.attr("type")
+        ConfiguredResource::of(self.0).agent()
     }
 
     /// One of its parameters.
     #[must_use]
     pub fn parameter(self, name: &str) -> Option<&'c str> {
-        value(self.0, "instance_attributes", name)
+        ConfiguredResource::of(self.0).value("instance_attributes", name)
     }
 
     /// How much of a capacity it needs.
     #[must_use]
     pub fn need(self, name: &str) -> Option<u32> {
-        value(self.0, "utilization", name)?.parse().ok()
+        ConfiguredResource::of(self.0).value("utilization", name)?.parse().ok()
     }
 
     /// One of its meta-attributes.
     #[must_use]
     pub fn meta(self, name: &str) -> Option<&'c str> {
-        value(self.0, "meta_attributes", name)
+        ConfiguredResource::of(self.0).value("meta_attributes", name)
     }
 }
 
@@ -83,16 +83,16 @@ impl<'c> NodeView<'c> {
     /// One of its attributes.
     #[must_use]
     pub fn attribute(self, name: &str) -> Option<&'c str> {
-        value(self.0, "instance_attributes", name)
+        self.value("instance_attributes", name)
     }
 
     /// How much of something it has.
     #[must_use]
     pub fn capacity(self, name: &str) -> Option<u32> {
-        value(self.0, "utilization", name)?.parse().ok()
+        self.value("utilization", name)?.parse().ok()
     }
-}
 
-fn value<'c>(owner: ElementRef<'c>, kind: &str, name: &str) -> Option<&'c str> {
-    pairs_named(owner, kind, name).next()?.attr("value")
+    fn value(self, kind: &str, name: &str) -> Option<&'c str> {
+        pairs_named(self.0, kind, name).next()?.attr("value")
+    }
 }

@@ -2,7 +2,7 @@
 
 use std::net::{IpAddr, Ipv4Addr};
 
-use pengine::cib::ElementRef;
+use pengine::cib::{ConfiguredResource, ElementRef};
 
 /// The agents that give a node an address.
 const ADDRESSES: [&str; 2] = ["IPaddr2", "IPaddr"];
@@ -13,14 +13,16 @@ const BOARDS: [&str; 5] = ["fence_ipmilan", "fence_idrac", "fence_ilo", "fence_i
 /// Says so if one of these primitives has the address of a service or fence device already.
 #[cfg(feature = "catalog")]
 pub(super) fn conflict<'c>(service: ElementRef<'_>, all: impl Iterator<Item = ElementRef<'c>>) -> Option<String> {
-    let mut others = all.filter(|other| other.id() != service.id());
+    // A template has the address of the primitives that use it.
+    let mut others = all.filter(|other| other.id() != service.id() && [other.name(), service.name()] == ["primitive"; 2]);
     if let Some(own) = address(service).and_then(|text| text.parse::<IpAddr>().ok()) {
         let same = others.find(|other| address(*other).and_then(|text| text.parse().ok()) == Some(own))?;
         return Some(format!("{} has the address {own} already", same.id()?));
     }
     let own = board(service)?;
-    let nodes = parameter(service, "pcmk_host_list");
-    let same = others.find(|other| board(*other) == Some(own) && parameter(*other, "pcmk_host_list") != nodes)?;
+    let nodes = ConfiguredResource::of(service).parameter("pcmk_host_list");
+    let same =
+        others.find(|other| board(*other) == Some(own) && ConfiguredResource::of(*other).parameter("pcmk_host_list") != nodes)?;
     Some(format!("{} uses the board {} already, and each node has its own", same.id()?, own.0))
 }
 
@@ -29,8 +31,10 @@ pub(super) fn conflict<'c>(service: ElementRef<'_>, all: impl Iterator<Item = El
 pub fn mistake(service: ElementRef<'_>) -> Option<String> {
     let text = address(service).filter(|text| *text != pengine::agent::STORED_SECRET)?;
     let Ok(own) = text.parse::<IpAddr>() else { return Some(format!("'{text}' is not a valid IP address")) };
-    let (mask, bits) =
-        (parameter(service, "cidr_netmask").filter(|mask| !mask.is_empty())?, if own.is_ipv4() { 32 } else { 128 });
+    let (mask, bits) = (
+        ConfiguredResource::of(service).parameter("cidr_netmask").filter(|mask| !mask.is_empty())?,
+        if own.is_ipv4() { 32 } else { 128 },
+    );
     let is_mask = mask.parse::<u8>().is_ok_and(|length| length <= bits) || own.is_ipv4() && mask.parse::<Ipv4Addr>().is_ok();
     (!is_mask).then(|| format!("'{mask}' is not a valid netmask. Use a number up to {bits}"))
 }
@@ -38,26 +42,28 @@ pub fn mistake(service: ElementRef<'_>) -> Option<String> {
 /// Why a service must not be in a clone, if it is an address.
 #[must_use]
 pub fn against_clone(service: ElementRef<'_>) -> Option<String> {
-    let id =
-        service.id().filter(|_| service.attr("type").is_some_and(|agent| ADDRESSES.contains(&agent) || agent == "IPv6addr"))?;
+    let id = service.id().filter(|_| {
+        ConfiguredResource::of(service).agent().is_some_and(|agent| ADDRESSES.contains(&agent) || agent == "IPv6addr")
+    })?;
     Some(format!("{id} is an address. In a clone, several nodes would answer for it at once"))
-}
-
-fn parameter<'c>(service: ElementRef<'c>, name: &str) -> Option<&'c str> {
-    let mut pairs = service.children_named("instance_attributes").flat_map(ElementRef::children);
-    pairs.find(|pair| pair.attr("name") == Some(name)).and_then(|pair| pair.attr("value"))
 }
 
 /// The address that a service gives to its node.
 fn address(service: ElementRef<'_>) -> Option<&str> {
-    service.attr("type").filter(|agent| ADDRESSES.contains(agent)).and_then(|_| parameter(service, "ip"))
+    ConfiguredResource::of(service)
+        .agent()
+        .filter(|agent| ADDRESSES.contains(agent))
+        .and_then(|_| ConfiguredResource::of(service).parameter("ip"))
 }
 
 /// The address and port of the board that a fence device uses.
 #[cfg(feature = "catalog")]
 fn board(device: ElementRef<'_>) -> Option<(&str, Option<&str>)> {
-    device.attr("type").filter(|agent| BOARDS.iter().any(|board| agent.starts_with(board)))?;
-    Some((parameter(device, "ip").or_else(|| parameter(device, "ipaddr"))?, parameter(device, "ipport")))
+    ConfiguredResource::of(device).agent().filter(|agent| BOARDS.iter().any(|board| agent.starts_with(board)))?;
+    Some((
+        ConfiguredResource::of(device).parameter("ip").or_else(|| ConfiguredResource::of(device).parameter("ipaddr"))?,
+        ConfiguredResource::of(device).parameter("ipport"),
+    ))
 }
 
 #[cfg(test)]

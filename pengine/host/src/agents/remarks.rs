@@ -5,7 +5,7 @@ use std::path::Path;
 
 use pengine::agent::{AgentFinding, AgentMetadata, AgentName, check, nearest, suggestion};
 use pengine::check::is_meta_attribute;
-use pengine::cib::{ElementRef, write_xml};
+use pengine::cib::{ConfiguredResource, ElementRef, write_xml};
 
 use super::addresses::{against_clone, conflict, mistake};
 use super::{AgentCatalog, MetadataError, agent_of};
@@ -63,8 +63,9 @@ impl AgentCatalog {
                 remark(RemarkKind::Doubtful, reason);
             }
             let is_changed = old.is_none_or(|old| write_xml(old) != write_xml(primitive));
-            let template = primitive.attr("template").and_then(|id| present.get(id).copied());
-            let Some(agent) = agent_of(template.unwrap_or(primitive)).filter(|_| is_changed) else { continue };
+            let Some(agent) = agent_of(ConfiguredResource::of(primitive).agent_element()).filter(|_| is_changed) else {
+                continue;
+            };
             let metadata = self.metadata(&agent);
             let examine = |primitive| examine(primitive, &agent, metadata.as_deref().ok());
             // An old mistake must not block other changes, nor a new name for its resource.

@@ -4,15 +4,17 @@ use std::collections::BTreeSet;
 
 use super::{Code, collector::FindingCollector};
 use crate::analysis::fencing::{by_node, listed_nodes};
-use crate::cib::parse_interval_ms;
+use crate::cib::{Cib, ConfiguredResource, ElementRef, parse_interval_ms};
 use crate::model::Cluster;
 
-pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
+pub(super) fn check(collector: &mut FindingCollector<'_>, cib: &Cib, cluster: &Cluster) {
     let known: BTreeSet<String> = cluster.nodes.iter().map(|(_, node)| node.name.to_ascii_lowercase()).collect();
-    let devices = collector.named("primitive").filter(|primitive| primitive.attribute("class") == Some("stonith"));
-    let lists = devices.flat_map(|device| device.children()).filter(|list| list.has_tag_name("instance_attributes"));
+    let resources = cib.resources().into_iter().flat_map(ElementRef::descendants).map(ConfiguredResource::of);
+    let pairs = resources.filter(|resource| resource.is_fence_device()).flat_map(|device| device.pairs("instance_attributes"));
+    // Devices may share a pair through a template or a reference.
+    let ids: BTreeSet<&str> = pairs.filter_map(ElementRef::id).collect();
     let mut lists_of_nodes = Vec::new();
-    for pair in lists.flat_map(|list| list.children()) {
+    for pair in Vec::from_iter(ids.into_iter().filter_map(|id| collector.element(id))) {
         let Some((name, text)) = pair.attribute("name").zip(pair.attribute("value")) else { continue };
         let nodes: Vec<String> = match name {
             "pcmk_host_list" => listed_nodes(text).collect(),

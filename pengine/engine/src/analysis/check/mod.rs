@@ -144,7 +144,7 @@ fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollec
     let diagnostics = std::mem::take(&mut run.diagnostics);
     references::check(&mut collector);
     diagnostics::check(&mut collector, &run.cluster, &diagnostics);
-    device_parameters::check(&mut collector, &run.cluster);
+    device_parameters::check(&mut collector, cib, &run.cluster);
     agent_needs::check(&mut collector, &run.cluster);
     utilization::check(&mut collector, &run.cluster);
     let view = ConstraintView::of(&mut run, &collector);

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use super::candidate::pairs;
 use super::dependencies::{ends_without_primary, stops_under_another};
 use super::ties::{Ties, below, ids_in, is_device};
 use super::{Act, Aim, Course, Step};
@@ -10,7 +9,7 @@ use crate::agent::{Need, has_need, is_state_attribute};
 use crate::analysis::explain::{Change, DRBD_CONSTRAINT, Measure, ValueList};
 use crate::analysis::record::Entry;
 use crate::cib::names_in;
-use crate::cib::{ElementRef, KnownOption, is_instance, is_true, parse_integer};
+use crate::cib::{ConfiguredResource, ElementRef, KnownOption, is_instance, is_true, parse_integer};
 use crate::model::Role;
 
 /// Why a change is dangerous.
@@ -85,7 +84,9 @@ fn of_step(ties: &Ties<'_>, step: &Measure) -> Option<Danger> {
 
 /// Whether an agent keeps the state of a replication in a node attribute.
 fn is_agent_state(ties: &Ties<'_>, name: &str) -> bool {
-    ties.resources.iter().any(|at| at.attr("type").zip(at.id()).is_some_and(|(agent, id)| is_state_attribute(agent, id, name)))
+    ties.resources
+        .iter()
+        .any(|&at| ConfiguredResource::of(at).agent().zip(at.id()).is_some_and(|(agent, id)| is_state_attribute(agent, id, name)))
 }
 
 fn of_option(name: &str, value: &str) -> Option<Danger> {
@@ -101,12 +102,10 @@ fn of_option(name: &str, value: &str) -> Option<Danger> {
 
 /// The danger of a new value of a meta-attribute, of a resource or of all.
 fn of_meta(ties: &Ties<'_>, resource: Option<ElementRef<'_>>, name: &str, value: Option<&str>) -> Option<Danger> {
-    let old = resource.and_then(|resource| pairs(resource, "meta_attributes").find(|(own, _)| *own == name)).map(|(_, old)| old);
+    let meta = |name: &str| ConfiguredResource::of(resource?).value("meta_attributes", name);
+    let old = meta(name);
     let is_asked_twice = || resource.is_some_and(|resource| ids_in(resource).any(|id| asked_nodes(ties, id, false) > 1));
-    let is_unique = || {
-        let mut all = resource.into_iter().flat_map(|resource| pairs(resource, "meta_attributes"));
-        all.any(|(name, value)| name == "globally-unique" && is_true(value))
-    };
+    let is_unique = || meta("globally-unique").is_some_and(is_true);
     let is_more_than_one = || value.and_then(parse_integer).is_none_or(|count| count > 1);
     match (name, value.unwrap_or_default()) {
         ("requires", "nothing") => Some(Danger::NoQuorum),
@@ -124,7 +123,7 @@ fn of_meta(ties: &Ties<'_>, resource: Option<ElementRef<'_>>, name: &str, value:
             let is_asked = resource.is_some_and(|resource| ids_in(resource).any(|id| asked_nodes(ties, id, true) > 1));
             (!is_asked).then_some(Danger::SecondPrimary)
         }
-        ("ordered" | "collocated", "false") if resource.is_some_and(|at| at.name() == "group" && has_storage(ties, at)) => {
+        ("ordered" | "collocated", "false") if resource.is_some_and(|at| at.name() == "group" && has_storage(at)) => {
             Some(Danger::NoStorage)
         }
         _ => None,
@@ -157,7 +156,7 @@ fn of_constraint(ties: &Ties<'_>, constraint: ElementRef<'_>) -> Option<Danger> 
 
 /// Whether a constraint makes something wait for storage or follow it, or keeps it with storage that it waits for.
 fn ties_to_storage(ties: &Ties<'_>, constraint: ElementRef<'_>) -> bool {
-    let is_storage = |name: &str| ties.resource(name).is_some_and(|resource| has_storage(ties, resource));
+    let is_storage = |name: &str| ties.resource(name).is_some_and(has_storage);
     let is_needed = |constraint: ElementRef<'_>, end| match constraint.attr(end) {
         Some(name) => is_storage(name),
         None => names_in(constraint).any(is_storage),
@@ -197,11 +196,9 @@ fn tightens(constraint: ElementRef<'_>, name: &str, value: &str) -> bool {
         )
 }
 
-fn has_storage(ties: &Ties<'_>, resource: ElementRef<'_>) -> bool {
-    resource.descendants().filter(|at| at.name() == "primitive").any(|at| {
-        let template = at.attr("template").and_then(|id| ties.resource(id));
-        [Some(at), template].into_iter().flatten().any(|at| at.attr("type").is_some_and(|agent| has_need(agent, Need::Storage)))
-    })
+fn has_storage(resource: ElementRef<'_>) -> bool {
+    let primitives = resource.descendants().filter(|at| at.name() == "primitive");
+    primitives.filter_map(|at| ConfiguredResource::of(at).agent()).any(|agent| has_need(agent, Need::Storage))
 }
 
 /// On how many nodes the expectations want a primitive, or its promoted role.
@@ -237,8 +234,7 @@ fn of_course(ties: &Ties<'_>, course: &Course) -> Option<Danger> {
     };
     let is_only_demoted =
         |name: &String| primaries(old, name) > 0 && primaries(course, name) == 0 && runs(course, name) && !ties.may_go_down(name);
-    let pulls_storage =
-        |course: &Course| stops_under_another(ties, course, |name| ties.resource(name).is_some_and(|at| has_storage(ties, at)));
+    let pulls_storage = |course: &Course| stops_under_another(ties, course, |name| ties.resource(name).is_some_and(has_storage));
     let mut new_steps = course.steps.iter().filter(is_new);
     if course.places.keys().any(has_more_primaries) {
         Some(Danger::SecondPrimary)

@@ -10,7 +10,7 @@ use crate::analysis::audit::service_of;
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
 use crate::analysis::wanted::{ban_before_failure, condition_of_cleanup};
 use crate::cib::edit::{MoveKind, is_resource};
-use crate::cib::{ElementRef, is_true, parse_integer};
+use crate::cib::{ConfiguredResource, ElementRef, is_true, parse_integer};
 use crate::model::Node;
 use crate::read::constraints;
 use crate::schedule::Snapshot;
@@ -37,7 +37,7 @@ pub(super) fn all(ties: &Ties<'_>, events: &Events) -> Vec<Candidate> {
     let moves = ties.constraints.iter().filter_map(|constraint| constraint.id()).filter(|id| MoveKind::of_id(id).is_some());
     found.extend(moves.map(|id| Candidate::of_change(Kind::Repair, id.to_owned(), Change::Remove { constraint: id.to_owned() })));
     found.extend(tested_attributes(ties));
-    found.extend(ties.resources.iter().flat_map(|&resource| switches(ties, resource)));
+    found.extend(ties.resources.iter().flat_map(|&resource| switches(resource)));
     found
 }
 
@@ -126,7 +126,7 @@ fn may_be_given_score(ties: &Ties<'_>, primitive: &str) -> bool {
 }
 
 /// Starts or manages a resource again. Its parts, and what it is in, may have the same setting.
-fn switches(ties: &Ties<'_>, resource: ElementRef<'_>) -> Vec<Candidate> {
+fn switches(resource: ElementRef<'_>) -> Vec<Candidate> {
     let Some(id) = resource.id().filter(|_| is_resource(resource.name())) else { return Vec::new() };
     let mut found = Vec::new();
     for name in ["target-role", "is-managed", "maintenance"] {
@@ -135,9 +135,7 @@ fn switches(ties: &Ties<'_>, resource: ElementRef<'_>) -> Vec<Candidate> {
             _ => is_true(value) == (name == "maintenance"),
         };
         let has_it = |part: &ElementRef<'_>| {
-            let sources = [Some(*part), part.attr("template").and_then(|template| ties.resource(template))];
-            let mut settings = sources.into_iter().flatten().flat_map(|source| pairs(source, "meta_attributes"));
-            is_resource(part.name()) && settings.any(|(own, value)| own == name && is_off(value))
+            is_resource(part.name()) && ConfiguredResource::of(*part).value("meta_attributes", name).is_some_and(is_off)
         };
         let turn_on = |part: &str| match (name, part.to_owned()) {
             ("target-role", resource) => Measure::Change { change: Change::Start { resource } },

@@ -9,8 +9,8 @@ use crate::agent::{Need, SecretNames, has_need};
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
 use crate::cib::names_in;
 use crate::cib::{
-    Accepts, CLONE_ATTRIBUTES, ELEMENT_ATTRIBUTES, ElementRef, KnownOption, META_ATTRIBUTES, RARE_ATTRIBUTES, SCHEDULER_OPTIONS,
-    parse_bool, parse_integer,
+    Accepts, CLONE_ATTRIBUTES, ConfiguredResource, ELEMENT_ATTRIBUTES, ElementRef, KnownOption, META_ATTRIBUTES, RARE_ATTRIBUTES,
+    SCHEDULER_OPTIONS, parse_bool, parse_integer,
 };
 use crate::model::{Cluster, ResourceId, amount};
 
@@ -80,7 +80,7 @@ fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<
         found.push(Candidate::new(Kind::Revision, format!("{id}.{name}"), set_value(resource, ValueList::Meta, name, None)));
     }
     for option in meta_attributes(resource.name()) {
-        let present = pairs(resource, "meta_attributes").find(|(name, _)| *name == option.name).map(|(_, value)| value);
+        let present = ConfiguredResource::of(resource).value("meta_attributes", option.name);
         for value in values(option, present)
             .into_iter()
             .filter(|value| option.name != "clone-max" || may_have_instances(ties, resource, present, value))
@@ -115,7 +115,7 @@ fn makes_sense(ties: &Ties<'_>, resource: ElementRef<'_>, name: &str, value: &st
     match (name, value) {
         _ if is_device(resource) && !ties.subjects.contains(id) => false,
         ("requires", "unfencing") => ties.cluster.unfencing,
-        ("allow-migrate", "true") => resource.attr("type").is_none_or(|agent| !has_need(agent, Need::Storage)),
+        ("allow-migrate", "true") => ConfiguredResource::of(resource).agent().is_none_or(|agent| !has_need(agent, Need::Storage)),
         ("priority", _) => ties.course.places.values().any(BTreeMap::is_empty),
         ("target-role", "Stopped" | "Unpromoted") => ids_in(resource).any(|id| ties.may_go_down(id)),
         _ => true,

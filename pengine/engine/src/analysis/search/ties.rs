@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Act, Aim, Course, Miss};
 use crate::analysis::record::Entry;
 use crate::cib::edit::is_resource;
-use crate::cib::{Cib, ElementRef, TieGraph, TieKind, makes_node, names_in, resources_share_capacity};
+use crate::cib::{Cib, ConfiguredResource, ElementRef, TieGraph, TieKind, makes_node, names_in, resources_share_capacity};
 use crate::model::{Cluster, SchedulerState, Settings};
 use crate::read::history::matching::base_name;
 
@@ -48,7 +48,8 @@ impl<'c> Ties<'c> {
             named.extend(all.iter().filter(|at| is_device(**at) || at.id().is_some_and(|id| failed.contains(id))));
         }
         let mut tied = TieGraph::of(cib.root(), TieKind::affects_plans).reach(named.iter().filter_map(|at| at.id()));
-        let templates: Vec<&str> = tied.iter().filter_map(|id| by_id.get(id)?.attr("template")).collect();
+        let templates: Vec<&str> =
+            tied.iter().filter_map(|id| ConfiguredResource::of(*by_id.get(id)?).template()?.id()).collect();
         tied.extend(templates);
         let is_on = |constraint: ElementRef<'_>, names: &BTreeSet<&str>| names_in(constraint).any(|name| names.contains(name));
         // A pattern, a tag or a misspelt name may mean any resource.
@@ -156,7 +157,7 @@ pub(super) fn ids_in(resource: ElementRef<'_>) -> impl Iterator<Item = &str> {
 }
 
 pub(super) fn is_device(resource: ElementRef<'_>) -> bool {
-    resource.attr("class") == Some("stonith")
+    ConfiguredResource::of(resource).is_fence_device()
 }
 
 /// The primitives that have a failure or a fail count, each with the node.

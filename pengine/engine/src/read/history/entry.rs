@@ -11,7 +11,7 @@ pub(crate) mod exit {
     pub const NO_PRIVILEGE: i64 = 4;
     pub const NOT_INSTALLED: i64 = 5;
     pub const NOT_CONFIGURED: i64 = 6;
-    pub const NOT_RUNNING: i64 = 7;
+    pub const NOT_RUNNING: i64 = crate::agent::NOT_RUNNING as i64;
     pub const PROMOTED: i64 = 8;
     pub const FAILED_PROMOTED: i64 = 9;
     pub const DEGRADED: i64 = 190;

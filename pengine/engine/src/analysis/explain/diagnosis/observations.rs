@@ -9,7 +9,7 @@ use crate::analysis::careful::Policy;
 use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
-use crate::cib::ElementRef;
+use crate::cib::{ConfiguredResource, ElementRef};
 use crate::model::{Cluster, NodeId, ResourceId, Role};
 use crate::read::history::matching::base_name;
 
@@ -217,9 +217,8 @@ impl ExplainContext<'_, '_> {
 
 /// The same as [`is_risky_bind_mount`], for the element of a primitive.
 fn is_risky_mount(primitive: ElementRef<'_>) -> bool {
-    let pairs = || primitive.children_named("instance_attributes").flat_map(ElementRef::children);
-    let parameter = |name: &str| pairs().find(|pair| pair.attr("name") == Some(name))?.attr("value");
-    is_risky_bind_mount(primitive.attr("type").unwrap_or_default(), parameter)
+    let primitive = ConfiguredResource::of(primitive);
+    is_risky_bind_mount(primitive.agent().unwrap_or_default(), |name: &str| primitive.parameter(name))
 }
 
 /// The observations about a resource with this name, which has these causes.

@@ -1,10 +1,8 @@
 //! Where the value is that a remedy replaces. The usual commands of `pcs` and `crm` look only in the usual place, and succeed without
 //! an effect otherwise.
 
-use std::iter::successors;
-
-use crate::cib::edit::{is_resource, pairs_named};
-use crate::cib::{Cib, ElementRef, KnownOption};
+use crate::cib::edit::pairs_named;
+use crate::cib::{Cib, ConfiguredResource, ElementRef, KnownOption};
 
 use super::super::Change;
 use super::Measure;
@@ -61,13 +59,10 @@ impl Spot {
 }
 
 fn of_meta(cib: &Cib, resource: &str, name: &str, value: &str) -> Option<Spot> {
-    let with_id = |id: &str| cib.resources()?.descendants().find(|at| at.id() == Some(id));
-    let element = with_id(resource)?;
-    let owners = successors(Some(element), |at| at.parent().filter(|parent| is_resource(parent.name())));
-    let sources = owners.flat_map(|owner| [Some(owner), owner.attr("template").and_then(with_id)]).skip(1).flatten();
-    let inherited = sources.chain(cib.section("rsc_defaults")).find_map(|at| pairs_named(at, "meta_attributes", name).next());
-    let is_inherited = inherited.and_then(|pair| pair.attr("value")).is_some_and(|found| !found.eq_ignore_ascii_case(value));
-    let is_device = element.attr("class") == Some("stonith");
+    let element = cib.resources()?.descendants().find(|at| at.id() == Some(resource))?;
+    let configured = ConfiguredResource::of(element);
+    let is_inherited = configured.inherited_meta(name).is_some_and(|found| !found.eq_ignore_ascii_case(value));
+    let is_device = configured.is_fence_device();
     let bundle = (element.name() == "bundle").then_some(Spot::Bundle);
     among_sets(element, name).or(bundle).or(is_inherited.then_some(Spot::Inherited)).or(is_device.then_some(Spot::Device))
 }
