@@ -39,6 +39,5 @@ mod service;
 mod session;
 mod trial;
 mod wish;
-mod words;
 
 pub use cli::run;

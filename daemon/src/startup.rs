@@ -39,7 +39,9 @@ use crate::membership::{Corosync, CorosyncError};
 use crate::memory;
 use crate::mode::{COROSYNC, Mode, ModeError};
 use crate::node::{Glance, Glances, MemoEntry, Node, Reliability};
-use crate::observability::{IncidentReporter, Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError};
+use crate::observability::{
+    IncidentRecords, IncidentReporter, Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError,
+};
 use crate::other_manager;
 use crate::preflight;
 use crate::sbd::Sbd;
@@ -563,6 +565,9 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     let server = server.with_evidence(Arc::clone(&evidence));
     let pacemaker_sockets = pacemaker_sockets(options, &server, &inbox, own_node.name(), program.clone())?;
     let settings = executor_settings(options)?;
+    let server =
+        server.with_directories(archive.folder(), &settings.ocf_roots).map_err(StartError::io("can't find its directories"))?;
+    let records = IncidentRecords { evidence: Arc::clone(&evidence), inputs: archive.folder().to_owned() };
     let (name, mut node) = (own_node.name().to_owned(), own_node.node(settings.most_at_once, &cib, &clock)?);
     let agents = settings.state.clone();
     let [alerts, incident_alerts] = [(); 2].map(|()| AlertRunner::new(&settings).reporting_to(inbox.clone()));
@@ -601,7 +606,7 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
         let _ = stop.await;
     }));
     let (glances, glance_receiver) = Glances::new();
-    tokio::spawn(IncidentReporter::new(glances, inbox.clone(), incident_alerts).run());
+    tokio::spawn(IncidentReporter::new(glances, inbox.clone(), incident_alerts, records).run());
     let runtime = RuntimeWriter::start(instances, tickets, attributes);
     memory::lock_if_protected();
     let machine = Machine {

@@ -251,14 +251,11 @@ impl Cluster {
             Some(outline) => outline.clone(),
             None => Arc::new(self.outline(user).await?),
         };
-        Ok(View {
-            moment,
-            read_at,
-            status: *status,
-            verdict: from_reply(&health, &details),
-            local_copy: health.local_copy,
-            outline,
-        })
+        let mut verdict = from_reply(&health, &details);
+        if verdict.has_failures() && health.local_copy.is_none() {
+            verdict.add_evidence(&self.evidence(user).await?);
+        }
+        Ok(View { moment, read_at, status: *status, verdict, local_copy: health.local_copy, outline })
     }
 }
 

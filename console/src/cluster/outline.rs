@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
+use pengine::outcome::Groups;
 use pengine_control::Version;
 
 /// The group, clone or bundle of each service.
@@ -12,6 +13,7 @@ pub struct Outline {
     version: Version,
     /// The outermost collective of each primitive that has one.
     collectives: HashMap<String, String>,
+    pub(super) groups: Groups,
 }
 
 impl Outline {
@@ -32,7 +34,7 @@ impl Outline {
                 collectives.extend(primitives.filter_map(|at| Some((at.attr("id")?.to_owned(), id.to_owned()))));
             }
         }
-        Self { version, collectives }
+        Self { version, collectives, groups: Groups::of(cib) }
     }
 
     /// Whether the configuration is still the same.

@@ -17,10 +17,7 @@ pub fn state(cib: &Cib) -> (ClusterStatus, Health) {
 pub(super) fn verdict(cib: &Cib) -> Verdict {
     let mut verdict = Verdict::of(cib, &Settings { now: now(), ..Settings::default() }, Circumstances::default());
     // The remedies are commands for pengined.
-    verdict.retain(|issue| {
-        issue.remedy = None;
-        true
-    });
+    verdict.drop_remedies();
     verdict
 }
 

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use pengine::wanted::{Shortfall, Wanted};
+use pengine::outcome::{Effect, EffectKind, Outcome};
 use pengine_control::ClusterStatus;
-use pengine_controller::verdict::{Issue, Verdict};
+use pengine_controller::verdict::Verdict;
 
 use super::Outline;
 use crate::links::service_id;
@@ -29,7 +29,9 @@ pub(crate) struct View {
 pub(crate) enum Outage {
     /// It runs nowhere.
     Certain,
-    /// It may be on a node that has to be fenced, even if no start is recorded there.
+    /// It runs, and has no primary.
+    OfPrimary,
+    /// It, or its primary, may be on a node that has to be fenced, even if no start is recorded there.
     Possible,
 }
 
@@ -37,10 +39,9 @@ pub(crate) enum Outage {
 pub(crate) type Down = BTreeMap<String, Outage>;
 
 impl View {
-    /// The resources that should have a primary, and have none.
-    pub(crate) fn without_primary(&self) -> BTreeSet<&str> {
-        let lacks_primary = |issue: &&Issue| matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Primary, .. }));
-        self.verdict.issues().iter().filter(lacks_primary).map(Issue::subject).collect()
+    /// What is down, and what keeps the cluster from acting.
+    pub(crate) fn outage(&self) -> Outcome {
+        self.verdict.outage(&self.status, &self.outline.groups)
     }
 
     /// The ids of the fence devices.
@@ -49,14 +50,16 @@ impl View {
         devices.map(|found| service_id(&found.id)).collect()
     }
 
-    /// The resources that should run, and are recorded on no node.
+    /// The outages by primitive.
     pub(crate) fn down(&self) -> Down {
-        let placed: BTreeSet<&str> =
-            self.status.resources.iter().filter(|found| found.node.is_some()).map(|found| service_id(&found.id)).collect();
-        let shortfalls = self.verdict.issues().iter().filter_map(Issue::shortfall);
-        let doubtful =
-            shortfalls.filter(|found| matches!(found.wanted, Wanted::Recovery(_)) && !placed.contains(found.resource.as_str()));
-        let possible = doubtful.map(|found| (found.resource.clone(), Outage::Possible));
-        possible.chain(self.verdict.down().into_iter().map(|id| (id.to_owned(), Outage::Certain))).collect()
+        let of_effect = |Effect { kind, resources, .. }| {
+            let outage = match kind {
+                EffectKind::Down => Outage::Certain,
+                EffectKind::NoPrimary => Outage::OfPrimary,
+                _ => Outage::Possible,
+            };
+            resources.into_iter().map(move |id| (id, outage))
+        };
+        self.outage().effects.into_iter().flat_map(of_effect).collect()
     }
 }

@@ -3,38 +3,26 @@
 use std::collections::BTreeSet;
 
 use maud::{Markup, html};
+use pengine::outcome::Tense;
+use pengine::report::lists::listed;
+use pengine_control::Evidence;
+use pengine_controller::verdict::evidence_on_some;
 
 use super::path_of;
 use super::timeline::sign;
 use crate::clock::{time_element, time_text};
 use crate::icons::icon;
-use crate::past::{Entry, Kind};
-use crate::plan::in_brief;
-use crate::words::listed;
-
-/// A decision that comes later than so many seconds after the last one begins a new incident.
-const PAUSE: i64 = 60;
-
-/// Whether a decision belongs to the same incident as the one before it. What people do begins a new one, and so does a new failure.
-fn continues(earlier: &Entry, entry: &Entry) -> bool {
-    let is_related = match entry.kind {
-        Kind::Other => true,
-        Kind::Failure if entry.has_crashed && entry.headline != earlier.headline => false,
-        Kind::Failure => !entry.failed.is_empty() && entry.failed == earlier.failed,
-        Kind::Fencing => earlier.kind == Kind::Fencing,
-        Kind::Change => false,
-    };
-    is_related && entry.decision.time - earlier.decision.time <= PAUSE
-}
+use crate::past::Entry;
 
 /// The list, the newest first.
-pub(super) fn element(entries: &[Entry]) -> Markup {
-    html! { ol.history { @for incident in entries.chunk_by(continues).rev() { (item(incident)) } } }
+pub(super) fn element(entries: &[Entry], evidence: &[Evidence]) -> Markup {
+    let incidents = entries.chunk_by(|one, next| one.decision.incident == next.decision.incident);
+    html! { ol.history { @for incident in incidents.rev() { (item(incident, evidence)) } } }
 }
 
-fn item(incident: &[Entry]) -> Markup {
+fn item(incident: &[Entry], evidence: &[Evidence]) -> Markup {
     let Some(first) = incident.first() else { return html! {} };
-    let plan = in_brief(incident.iter().flat_map(|entry| entry.decision.changes()).map(|change| &change.action));
+    let evidence = evidence_on_some(incident.iter().flat_map(|entry| entry.decision.failures()), evidence);
     let unfenced = Vec::from_iter(BTreeSet::from_iter(incident.iter().flat_map(|entry| &entry.unfenced).map(String::as_str)));
     html! {
         li {
@@ -43,9 +31,13 @@ fn item(incident: &[Entry]) -> Markup {
                 summary {
                     strong { (first.headline) }
                     (time_element(first.decision.time))
-                    span { @match plan { Some(plan) => { "Plan: " (plan) "." }, None => "Nothing was started, stopped or moved." }
+                    span { @if let Some(whole) = &first.decision.incident { (whole.outcome.to_text(Tense::Past)) }
                         @if !unfenced.is_empty() { " Fencing " (listed(&unfenced)) " has failed." } }
                     (icon("chevron-down"))
+                }
+                @for found in evidence.iter().filter(|found| !found.clues.is_empty()) {
+                    p { (found.heading()) ":" }
+                    ul { @for clue in &found.clues { li { (clue.source) ": " code { (clue.text) } } } }
                 }
                 ol {
                     @for entry in incident {

@@ -6,8 +6,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use pengine::report::lists::listed;
+
 use crate::past::{Entry, Nodes, Places, Presence};
-use crate::words::listed;
 
 /// A service with more nodes only says how many it has.
 const NAMED: usize = 3;

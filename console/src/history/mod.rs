@@ -11,6 +11,7 @@ use axum::response::{IntoResponse as _, Response};
 use axum::routing::get;
 use maud::{Markup, html};
 use pengine::simulate::Injections;
+use pengine_control::Evidence;
 use serde::Deserialize;
 
 use crate::access::{Posted, Visitor};
@@ -70,6 +71,7 @@ async fn content(app: &App, session: &Session, filter: &str, notice: Option<Stri
     let past = in_background(move || memory.past(folder)).await?;
     // The past is worth seeing also while the cluster doesn't answer.
     let present = app.cluster.fresh_view(&session.user).await.ok().map(|view| past::present(&view.status));
+    let evidence = if present.is_some() { app.cluster.evidence(&session.user).await? } else { Vec::new() };
     let changes = changes::element(app, session).await;
     let entries = past.as_ref().map_or(&[][..], |past| &past.entries);
     let content = html! {
@@ -80,7 +82,7 @@ async fn content(app: &App, session: &Session, filter: &str, notice: Option<Stri
             section.panel {
                 h2 { "Incidents" }
                 @match &past {
-                    Ok(past) => (decisions(past)),
+                    Ok(past) => (decisions(past, &evidence)),
                     Err(problem) => p.verdict.notable { (problem) },
                 }
             }
@@ -90,7 +92,7 @@ async fn content(app: &App, session: &Session, filter: &str, notice: Option<Stri
     Ok(page(session, PATH, "History", &content))
 }
 
-fn decisions(Past { saved, damaged, entries }: &Past) -> Markup {
+fn decisions(Past { saved, damaged, entries }: &Past, evidence: &[Evidence]) -> Markup {
     html! {
         @if !damaged.is_empty() { p.verdict.notable { "These saved decisions are damaged, so they are missing here: " (damaged.join(", ")) } }
         @match *saved {
@@ -100,7 +102,7 @@ fn decisions(Past { saved, damaged, entries }: &Past) -> Markup {
             READ.. => p { "This is what the newest " (READ) " saved decisions did. " code { "pengine history" } " shows all." },
             _ => {},
         }
-        (incidents::element(entries))
+        (incidents::element(entries, evidence))
     }
 }
 

@@ -227,13 +227,6 @@ impl Board {
         self.is_long() || !self.has_columns()
     }
 
-    /// Whether a service, or its primary, is only on nodes that have to be fenced.
-    pub(crate) fn is_unknown(&self, service: &Service) -> bool {
-        let has_primary = service.places.iter().any(|(_, place)| place.state == State::Promoted);
-        let mut serving = service.places.iter().filter(|(_, place)| !has_primary || place.state == State::Promoted);
-        !service.places.is_empty() && serving.all(|(column, _)| self.nodes[*column].condition == Condition::Unclean)
-    }
-
     /// Whether the table has the same nodes and services, whatever their state is.
     #[must_use]
     pub fn has_layout_of(&self, other: &Self) -> bool {

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use maud::{Markup, html};
+use pengine::report::lists::counted;
 
 use super::board::{Board, Column, UNKNOWN};
 use super::table::{name_cell, places_cell, summary};
 use crate::cluster::Down;
 use crate::links::node_path;
-use crate::words::counted;
 
 /// The id of this part.
 pub(super) const ID: &str = "digest";
@@ -43,7 +43,7 @@ fn tile(node: &Column) -> Markup {
 fn resources(board: &Board, down: &Down) -> Markup {
     let mut by_state: BTreeMap<&str, Vec<_>> = BTreeMap::new();
     for service in &board.services {
-        by_state.entry(summary(service, board, down)).or_default().push(service);
+        by_state.entry(summary(service, down)).or_default().push(service);
     }
     let with = |state: &str| by_state.get(state).map(Vec::as_slice).unwrap_or_default();
     let troubled: Vec<_> =

@@ -1,11 +1,11 @@
 //! Shows the readiness: a line above the table, and the last cell of each row.
 
 use maud::{Markup, html};
+use pengine::report::lists::listed;
 
 use super::{Board, Service};
 use crate::cluster::Down;
 use crate::readiness::{Answer, Fate, Readiness};
-use crate::words::listed;
 
 /// The id of the line.
 pub(super) const ID: &str = "readiness";
@@ -29,10 +29,10 @@ impl<'a> Knowledge<'a> {
 
 /// The line above the table.
 pub(super) fn line(knowledge: Knowledge<'_>, board: &Board, down: &Down) -> Markup {
-    let has_outage = !down.is_empty() || board.services.iter().any(|service| board.is_unknown(service));
+    let has_outage = !down.is_empty();
     html! {
         p #(ID) {
-            @if board.services.iter().any(|service| !service.places.is_empty() && !board.is_unknown(service)) {
+            @if board.services.iter().any(|service| !service.places.is_empty() && !down.contains_key(&service.id)) {
                 @match knowledge {
                     Knowledge::Unsettled => span.soft { "What a failure of a node would do is shown when the cluster is at rest." },
                     Knowledge::Coming => span.soft { "Finding out what a failure of each node would do …" },

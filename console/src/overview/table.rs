@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use maud::{Markup, html};
+use pengine::report::lists::counted;
 
 use super::board::{Board, Column, Condition, Place, Service, State, UNKNOWN};
 use super::{digest, fates};
 use crate::cluster::{Down, Outage};
 use crate::links::{node_path, service_path};
-use crate::words::counted;
 
 /// So many nodes are named for each state of a service. More are counted.
 const NAMED: usize = 3;
@@ -110,17 +110,17 @@ fn heading(at: usize, node: &Column) -> Markup {
 }
 
 /// The state of a whole service in a word, with what the verdict knows.
-pub(super) fn summary(service: &Service, board: &Board, down: &Down) -> &'static str {
+pub(super) fn summary(service: &Service, down: &Down) -> &'static str {
     match () {
         () if service.has_failed => service.summary(),
-        () if board.is_unknown(service) || down.get(&service.id) == Some(&Outage::Possible) => UNKNOWN,
-        () if down.contains_key(&service.id) => "down",
+        () if down.get(&service.id) == Some(&Outage::Possible) => UNKNOWN,
+        () if down.get(&service.id) == Some(&Outage::Certain) => "down",
         () => service.summary(),
     }
 }
 
 fn row(at: usize, service: &Service, board: &Board, down: &Down) -> Markup {
-    let summary = summary(service, board, down);
+    let summary = summary(service, down);
     let nodes: Vec<String> = service.places.iter().map(|(column, _)| column.to_string()).collect();
     html! {
         tr #{ "s" (at) } data-state=(summary) data-nodes=(nodes.join(" ")) {

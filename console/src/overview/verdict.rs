@@ -46,7 +46,11 @@ fn verdict(session: &Session, view: &View, board: &Board) -> Markup {
     let mut entries: Vec<Vec<&Issue>> = groups.chunk_by(is_one_entry).map(<[_]>::concat).collect();
     entries.sort_by_key(|about| Reverse(danger(about)));
     let list = |entries: &[Vec<&Issue>]| html! { ul.problems { @for about in entries { li class=(danger(about).class()) { (entry(session, about)) } } } };
-    let (first, others) = entries.split_at(entries.len().min(SHOWN));
+    // Without quorum, one cause would fill the page.
+    let lacks_quorum = view.outage().no_quorum.is_some();
+    let is_consequence = |about: &Vec<&Issue>| lacks_quorum && about.iter().all(|issue| issue.follows_from_lost_quorum());
+    entries.sort_by_key(is_consequence);
+    let (first, others) = entries.split_at(entries.iter().filter(|about| !is_consequence(about)).count().min(SHOWN));
     html! {
         @if let Some(reason) = &view.local_copy { p.verdict.notable { "This may be old: " (reason) } }
         @if !is_new || !entries.is_empty() { (banner::element(view, board, &entries)) }
@@ -185,7 +189,7 @@ mod tests {
         let new = page(IssueKind::NoFenceDevice { down: Vec::new() });
         assert!(new.contains("first-steps") && !new.contains("banner"), "{new}");
         let alone = page(IssueKind::NoQuorum { is_ignored: false });
-        assert!(alone.contains("banner bad") && alone.contains("The cluster has no quorum."), "{alone}");
+        assert!(alone.contains("banner bad") && alone.contains("The cluster has no quorum, so"), "{alone}");
     }
 
     #[test]

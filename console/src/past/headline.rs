@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use pengine::crm_language::{ChangeKind, CommandChange};
 use pengine::history::{Cause, Moment, NodeChange, Requested};
+use pengine::report::lists::{listed, with_verb};
 
 use super::places::failed_service;
-use crate::words::{listed, with_verb};
 
 /// The changes of nodes, the gravest first, with what is said of one node and of several.
 const CHANGES: [(NodeChange, &str, &str); 7] = [

@@ -42,8 +42,6 @@ pub(crate) struct Entry {
     pub(crate) headline: String,
     /// The services that have just failed.
     pub(crate) failed: BTreeSet<String>,
-    /// One of them was running, and a monitor has found it failed.
-    pub(crate) has_crashed: bool,
     /// The nodes that it wanted fenced, and whose fencing has failed.
     pub(crate) unfenced: BTreeSet<String>,
     /// Where the services ran until then.
@@ -181,13 +179,11 @@ impl Entry {
         });
         let is_due = |node: &&String| decision.changes().any(|change| is_fencing(&change.action) && change.is_about_node(node));
         let unfenced = next.into_iter().flat_map(|next| next.moment.unfenced()).filter(is_due).cloned().collect();
-        let has_crashed = causes.iter().any(|cause| matches!(cause, Cause::Failure { operation } if operation.interval_ms > 0));
         Self {
             decision,
             kind,
             headline,
             failed,
-            has_crashed,
             unfenced,
             before: now.seen.since(&earlier.seen, &earlier.moment.changes, &causes),
         }

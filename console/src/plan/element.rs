@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use maud::{Markup, PreEscaped, html};
 use pengine::base_name;
+use pengine::outcome::Tense;
 use pengine::report::document::Role;
 use pengine::report::web;
 use pengine_control::Forecast;
@@ -78,12 +79,12 @@ fn steps(plan: &Plan, details: &Markup) -> Markup {
     let picture = picture::element(plan, &single);
     let rows = with_switches(plan, single);
     let has_losses = !plan.gone.is_empty()
-        || !plan.losses.demoted.is_empty()
+        || plan.outcome.is_alarming()
         || rows.iter().any(|row| matches!(row.kind, Kind::Fence | Kind::ShutDown));
     html! {
         section.panel.outcome {
             h2.unseen { "The plan" }
-            p #summary { (summary::sentence(&rows)) }
+            (outcome(plan))
             @if let Some(downtime) = summary::downtime(&rows, has_losses) { p #downtime { (icon("clock")) (downtime) } }
             @if let Some(caveat) = promotion_caveat(plan, &rows) { p.verdict.notable #promotions { (caveat) } }
             @if let Some(rebalancing) = &plan.rebalancing {
@@ -103,14 +104,25 @@ fn steps(plan: &Plan, details: &Markup) -> Markup {
     }
 }
 
+fn outcome(plan: &Plan) -> Markup {
+    let is_alarming = plan.outcome.is_alarming();
+    html! { p #summary .verdict[is_alarming] .bad[is_alarming] { (plan.outcome.to_text(Tense::Future)) } (overrides(plan)) }
+}
+
+/// The label of a change says what it begins, but not what else it ends.
+fn overrides(plan: &Plan) -> Markup {
+    html! { @for ended in &plan.outcome.ended { p.soft { "This ends " (ended.name()) "." } } }
+}
+
 /// What to say if nothing happens. The warnings have said enough if there is no fence device.
 fn standstill(plan: &Plan) -> Markup {
     html! {
         @if plan.before().is_some_and(|status| status.maintenance_mode) {
             p.verdict.notable { "Maintenance mode is on, so the cluster starts, stops and moves nothing." }
-        } @else if !plan.misses_fence_device {
-            p.verdict.(if plan.losses.lost.is_empty() { "calm" } else { "notable" }) { "Nothing starts, stops or moves now." }
+        } @else if !plan.misses_fence_device && !plan.outcome.is_alarming() {
+            p.verdict.calm { "Nothing starts, stops or moves now." }
         }
+        @if plan.outcome.is_alarming() { (outcome(plan)) } @else { (overrides(plan)) }
     }
 }
 
@@ -143,7 +155,7 @@ fn table(plan: &Plan, rows: &[&Row], has_reasons: bool) -> Markup {
 
 fn step(plan: &Plan, row: &Row) -> Markup {
     html! {
-        strong { (row.kind.words()[0]) } " "
+        strong { (row.kind.word()) } " "
         @match &row.resource {
             None => a href=(node_path(&row.node)) { (row.node) },
             Some(resource) => {

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use maud::{Markup, html};
+use pengine::report::lists::counted;
 
 use super::rows::Row;
-use crate::words::counted;
 
 /// A plan with more steps than these is folded.
 const MOST_STEPS: usize = 15;

@@ -16,22 +16,21 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use pengine::careful::Policy;
 use pengine::cib::{EditableCib, ElementId, ElementRef};
 use pengine::interruption::{Interruption, interruptions};
+use pengine::outcome::{EffectKind, Groups, Outcome};
 use pengine::report::document::{ClusterStatus, NodeAction, NodeVerb, PlannedAction, SimulationReport};
 use pengine::simulate::{EffectiveTime, Injections, SessionOptions, simulate_report};
 use pengine::transition::Transition;
 use pengine::{Cib, Rebalancing, Settings, Snapshot};
-use pengine_control::{Forecast, StepKind};
+use pengine_control::Forecast;
+use pengine_controller::forecast::outcome_of;
 use pengine_host::time_zone::with_assumed_zone;
 
 use crate::clock::now;
 use crate::links::service_id;
 use crate::problem::Problem;
 use rows::Kind;
-use services::Losses;
 
 pub(crate) use element::element;
-pub(crate) use summary::in_brief;
-pub(crate) use warnings::has_majority;
 
 /// The time that a plan is made for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -53,7 +52,10 @@ pub(crate) struct Plan {
     gone: Vec<String>,
     /// The nodes that the plan fences.
     fenced: BTreeSet<String>,
-    losses: Losses,
+    /// What it all comes to. Without a forecast, as for a saved input, that is only what this transition plans.
+    outcome: Outcome,
+    /// The services that have gone down with their nodes.
+    fallen: BTreeSet<String>,
     /// The services that would stay if they had a stickiness.
     rebalancing: Option<Rebalancing>,
     /// Fencing is on, and the configuration has no fence device.
@@ -70,7 +72,7 @@ pub(crate) struct Plan {
     unchanged: Option<ClusterStatus>,
     /// The plan that comes first, and stops the services that a change removes.
     stopping: Option<Box<Plan>>,
-    /// What the daemon says will happen. The rest of the plan then only adds reasons and times.
+    /// What the daemon or the engine predicts. The rest of the plan then only adds reasons and times.
     forecast: Option<Forecast>,
 }
 
@@ -88,10 +90,7 @@ impl Plan {
         let mut next = stopped.clone();
         next.merge(&stopped, &editable(changed)?);
         let second = Self::of(&next.to_xml(), Injections::default(), PlannedFor::Now)?;
-        let running = second.report.revised_status.iter().flat_map(ClusterStatus::primitives);
-        let running: BTreeSet<&str> = running.filter(|service| service.active).map(|service| service.name.as_str()).collect();
-        (first.returning, first.losses.lost) =
-            std::mem::take(&mut first.losses.lost).into_iter().partition(|service| running.contains(service.as_str()));
+        first.returning = services::returning(&first.report, &second.report);
         first.removed = removed;
         Ok(Self { stopping: Some(Box::new(first)), ..second })
     }
@@ -124,7 +123,8 @@ impl Plan {
         let moves = report.actions.iter().flatten().any(|action| Kind::of_action(action).is_move());
         let plan = Self {
             rebalancing: session.input.filter(|_| moves).and_then(|input| Rebalancing::of(&input, &settings)),
-            losses: Losses::of(&report, &gone, &fenced),
+            outcome: Outcome::of_plan(report.actions.iter().flatten(), Groups::of(&cib)),
+            fallen: services::fallen(&report, &Vec::from_iter(gone.iter().chain(&fenced).cloned())),
             fenced,
             report,
             transition: session.transition,
@@ -158,12 +158,13 @@ impl Plan {
         Self { requested, ..self }
     }
 
-    /// The same plan, with what the daemon says will happen.
+    /// The same plan, with what will happen until the cluster is stable.
     pub(crate) fn with_forecast(mut self, forecast: Option<Forecast>) -> Self {
-        forecast.iter().for_each(|forecast| self.losses.correct_by(forecast));
-        // During maintenance the scheduler fences nothing, but the daemon does on request.
-        let steps = forecast.iter().flat_map(|forecast| &forecast.summary).filter(|step| step.action == StepKind::Fence);
-        self.fenced.extend(steps.map(|step| step.node.clone()));
+        if let Some(forecast) = &forecast {
+            self.outcome = outcome_of(forecast);
+            // The scheduler also plans a fencing that can't succeed. During maintenance it plans none, but the daemon fences on request.
+            self.fenced = self.outcome.fenced.iter().cloned().collect();
+        }
         Self { forecast, ..self }
     }
 
@@ -195,7 +196,7 @@ impl Plan {
         for step in self.forecast.iter().flat_map(|forecast| &forecast.summary) {
             (step.action, &step.resource, &step.node, &step.target).hash(&mut hasher);
         }
-        self.losses.lost.hash(&mut hasher);
+        self.outcome.resources(EffectKind::is_outage).hash(&mut hasher);
         self.stopping.as_ref().map(|first| first.fingerprint()).hash(&mut hasher);
         hasher.finish()
     }
@@ -218,7 +219,7 @@ impl Plan {
 
     /// Whether a resource goes down with its node, before the cluster acts.
     fn has_fallen(&self, instance: &str) -> bool {
-        self.losses.fallen.contains(service_id(instance))
+        self.fallen.contains(service_id(instance))
     }
 
     fn actions(&self) -> &[PlannedAction] {

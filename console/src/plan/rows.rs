@@ -10,7 +10,7 @@ use super::downtime::Downtime;
 use super::reason::{REQUESTED, loss_of, reason};
 use crate::links::service_id;
 
-/// What a step does. A summary names them in this order.
+/// What a step does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Kind {
     Fence,
@@ -31,23 +31,23 @@ pub(super) enum Kind {
 }
 
 impl Kind {
-    /// The command, and what is said of one subject and of several.
-    pub(super) fn words(self) -> [&'static str; 3] {
+    /// The command.
+    pub(super) fn word(self) -> &'static str {
         match self {
-            Self::Fence => ["Fence", "is fenced", "are fenced"],
-            Self::ShutDown => ["Shut down", "shuts down", "shut down"],
-            Self::Unfence => ["Unfence", "is unfenced", "are unfenced"],
-            Self::Switch => ["Switch the primary of", "switches its primary", "switch their primaries"],
-            Self::Move => ["Move", "moves", "move"],
-            Self::Migrate => ["Migrate", "migrates", "migrate"],
-            Self::Restart => ["Restart", "restarts", "restart"],
-            Self::Recover => ["Recover", "is recovered", "are recovered"],
-            Self::Stop => ["Stop", "stops", "stop"],
-            Self::Demote => ["Demote", "is demoted", "are demoted"],
-            Self::Start => ["Start", "starts", "start"],
-            Self::Promote => ["Promote", "is promoted", "are promoted"],
-            Self::Reload => ["Reload", "reloads", "reload"],
-            Self::Other => ["Change", "changes", "change"],
+            Self::Fence => "Fence",
+            Self::ShutDown => "Shut down",
+            Self::Unfence => "Unfence",
+            Self::Switch => "Switch the primary of",
+            Self::Move => "Move",
+            Self::Migrate => "Migrate",
+            Self::Restart => "Restart",
+            Self::Recover => "Recover",
+            Self::Stop => "Stop",
+            Self::Demote => "Demote",
+            Self::Start => "Start",
+            Self::Promote => "Promote",
+            Self::Reload => "Reload",
+            Self::Other => "Change",
         }
     }
 

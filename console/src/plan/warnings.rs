@@ -9,11 +9,6 @@ use super::Plan;
 use super::element::FEW;
 use crate::links::service_id;
 
-/// Whether some of all nodes normally have the quorum. In a cluster of two, one node usually keeps it.
-pub(crate) fn has_majority(left: usize, all: usize) -> bool {
-    all <= 2 || 2 * left > all
-}
-
 impl Plan {
     /// The nodes that are online now and will be fenced.
     pub(super) fn cut_off(&self) -> Vec<&str> {
@@ -26,14 +21,6 @@ impl Plan {
     pub(super) fn running_on(&self, nodes: &[&str]) -> Vec<&PrimitiveStatus> {
         let services = self.before().into_iter().flat_map(ClusterStatus::primitives);
         services.filter(|service| service.nodes.iter().any(|node| nodes.contains(&node.name.as_str()))).collect()
-    }
-
-    /// How many nodes are left after fencing, of how many, if that is too few for the quorum.
-    fn minority(&self, cut_off: usize) -> Option<(usize, usize)> {
-        let nodes = self.before().map(|status| &status.nodes[..]).unwrap_or_default();
-        let online = nodes.iter().filter(|node| node.online).count();
-        let left = online.saturating_sub(cut_off);
-        (cut_off > 0 && has_majority(online, nodes.len()) && !has_majority(left, nodes.len())).then_some((left, nodes.len()))
     }
 }
 
@@ -49,7 +36,6 @@ pub(super) fn element(plan: &Plan) -> Markup {
     let cut_off = plan.cut_off();
     let ending = plan.running_on(&cut_off);
     let unmanaged: Vec<&PrimitiveStatus> = ending.iter().copied().filter(|service| !service.managed).collect();
-    let lost: Vec<&str> = plan.losses.lost.iter().map(String::as_str).collect();
     html! {
         @if plan.misses_fence_device {
             p.verdict.bad {
@@ -64,30 +50,7 @@ pub(super) fn element(plan: &Plan) -> Markup {
                 @if !ending.is_empty() { ": " (names(&ending)) }
                 "."
                 @if !unmanaged.is_empty() { " The cluster doesn't manage " (names(&unmanaged)) " now, so no other node takes over." }
-                @if let Some((left, all)) = plan.minority(cut_off.len()) {
-                    " That leaves " (left) " of " (all) " nodes, normally too few for the quorum. Without it, all resources stop."
-                }
             }
         }
-        @for service in plan.losses.demoted.iter().take(FEW) { p.verdict.bad { (service) " loses its primary, and this plan promotes no other." } }
-        @if !lost.is_empty() {
-            p.verdict.bad {
-                (if lost.len() == 1 { "This resource stops running, and no node takes it: " } else { "These resources stop running, and no node takes them: " })
-                (lost.join(", "))
-            }
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn more_than_half_of_the_nodes_are_a_majority() {
-        assert_eq!(
-            [(1, 2), (2, 3), (1, 3), (2, 4), (3, 5)].map(|(left, all)| has_majority(left, all)),
-            [true, true, false, false, true]
-        );
     }
 }

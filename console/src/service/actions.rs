@@ -16,15 +16,15 @@ pub(super) struct Subject<'s> {
     pub(super) explanation: &'s Explanation,
     /// Its primitives.
     pub(super) parts: Vec<&'s Service>,
-    /// Whether a move or a ban has left a constraint.
-    pub(super) has_moves: bool,
+    /// The resource, or the group or clone around it, for which a move or a ban has left a constraint.
+    pub(super) moved: Option<&'s str>,
 }
 
 pub(super) fn element(session: &Session, subject: &Subject<'_>, board: &Board) -> Markup {
     if session.user.rights == Rights::Look {
         return html! {};
     }
-    let Subject { id, explanation: Explanation { active_on, managed, blocked, .. }, parts, has_moves } = subject;
+    let Subject { id, explanation: Explanation { active_on, managed, blocked, .. }, parts, moved } = subject;
     let runs = !active_on.is_empty();
     let switches = switches(parts, board);
     let has = |state| parts.iter().flat_map(|part| &part.places).any(|(_, place)| place.state == state);
@@ -47,7 +47,6 @@ pub(super) fn element(session: &Session, subject: &Subject<'_>, board: &Board) -
         (true, Action::Cleanup, "Clean up"),
         (!managed && !blocked, Action::Manage, "Manage"),
         (*managed, Action::Unmanage, "Unmanage"),
-        (*has_moves, Action::Clear, "Clear moves and bans"),
     ];
     let switch_buttons =
         |text: &str| html! { @for wish in &switches { (button(session, wish, format_args!("{text} {}", wish.node))) } };
@@ -69,6 +68,7 @@ pub(super) fn element(session: &Session, subject: &Subject<'_>, board: &Board) -
                 @for (_, action, text) in simple.iter().filter(|(makes_sense, action, _)| *makes_sense && *action != main) {
                     (button(session, &Wish::new(*action, id), text))
                 }
+                @if let Some(moved) = moved { (button(session, &Wish::new(Action::Clear, moved), "Clear moves and bans")) }
                 @if main != Action::SwitchPrimary { (switch_buttons("Switch the primary to")) }
                 hr;
                 @if main != Action::Move && switches.is_empty() { (with_node(session, id, board, "move", ["Move to", "Move"])) }

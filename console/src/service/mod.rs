@@ -99,14 +99,16 @@ fn content(
     let editable = editable(document)?;
     let definition = element(&editable, id);
     let why = Why::of(&diagnosis);
-    let standing = definition.map(|definition| Standing::of(definition, board).with_outages(view));
-    let has_moves = moves(cib.root()).any(|found| found.resource == id);
+    let standing = definition.map(|definition| Standing::of(definition, board, &view.down()));
+    // The constraint of a switchover names the clone, and people look for it on the page of its primitive.
+    let mut family = std::iter::successors(definition, |element| element.parent()).filter_map(ElementRef::id);
+    let moved = family.find(|&own| moves(cib.root()).any(|found| found.resource == own));
     let markup = html! {
         div.heading {
             h1 { (id) }
             @if let Some(Standing { state, parts, .. }) = standing {
                 (state.badge())
-                (actions::element(session, &Subject { id, explanation: &diagnosis.explanation, parts, has_moves }, board))
+                (actions::element(session, &Subject { id, explanation: &diagnosis.explanation, parts, moved }, board))
             }
         }
         p.lead { (why.headline) }

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use pengine::cib::ElementRef;
 use pengine::record::Parts;
 
-use crate::cluster::{Outage, View};
+use crate::cluster::{Down, Outage};
 use crate::overview::{Board, Condition, Service};
 
 /// So many nodes are named. More are counted.
@@ -55,13 +55,16 @@ impl State {
 }
 
 impl<'b> Standing<'b> {
-    pub(super) fn of(definition: ElementRef<'_>, board: &'b Board) -> Self {
+    pub(super) fn of(definition: ElementRef<'_>, board: &'b Board, down: &Down) -> Self {
         let own = Parts::below(definition);
         let parts: Vec<&Service> = board.services.iter().filter(|service| own.have(&service.id)).collect();
+        let has = |outage| parts.iter().any(|part| down.get(&part.id) == Some(&outage));
         let state = match parts.iter().filter(|part| !part.places.is_empty()).count() {
             _ if parts.iter().any(|part| part.has_failed) => State::Failed,
-            _ if parts.iter().any(|part| board.is_unknown(part)) => State::Unknown,
+            _ if has(Outage::Possible) => State::Unknown,
             _ if parts.iter().any(|part| part.is_changing()) => State::Changing,
+            _ if has(Outage::Certain) => State::Down,
+            _ if has(Outage::OfPrimary) => State::NoPrimary,
             0 => State::Stopped,
             active if active < parts.len() => State::Partly,
             _ => State::Running,
@@ -77,20 +80,6 @@ impl<'b> Standing<'b> {
         columns.sort_unstable();
         columns.dedup();
         Self { state, parts, nodes: columns.into_iter().map(|column| board.nodes[column].name.as_str()).collect() }
-    }
-
-    /// Corrects the state by the verdict: a resource that should run is down, and a clone may lack its primary.
-    pub(super) fn with_outages(self, view: &View) -> Self {
-        let (down, without_primary) = (view.down(), view.without_primary());
-        let lacks_primary = self.parts.iter().any(|part| without_primary.contains(part.id.as_str()));
-        let has = |outage| self.parts.iter().any(|part| down.get(&part.id) == Some(&outage));
-        let state = match self.state {
-            State::Stopped | State::Partly if has(Outage::Certain) => State::Down,
-            State::Stopped | State::Partly if has(Outage::Possible) => State::Unknown,
-            State::Running if lacks_primary => State::NoPrimary,
-            state => state,
-        };
-        Self { state, ..self }
     }
 
     /// Such as "running on alice".

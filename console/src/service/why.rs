@@ -75,7 +75,7 @@ impl<'d> Why<'d> {
         }
         Self {
             diagnosis,
-            headline: about(Topic::Events).next().map(|passage| passage.text).unwrap_or_default(),
+            headline: about(Topic::Headline).map(|passage| passage.text).collect::<Vec<_>>().join(" "),
             causes,
             remedies: about(Topic::Remedies).collect(),
             hints: about(Topic::Findings).collect(),
@@ -184,7 +184,6 @@ fn causes(diagnosis: &Diagnosis) -> Vec<Cause> {
     let mut causes: Vec<Passage> = merged
         .passages_by_topic()
         .into_iter()
-        .skip(1)
         .filter_map(|(topic, passage)| (topic == Topic::Events).then_some(passage))
         .collect();
     // The passages begin with one for each summary.

@@ -2,10 +2,13 @@
 
 use axum::extract::{Query, State};
 use maud::{Markup, html};
+use pengine::audit::Premises;
+use pengine::outcome::Situation;
 use pengine::search::WhyNot;
 use pengine::simulate::Injections;
 use pengine::{Cib, Settings};
-use pengine_control::{Change, NodeChange, Reply, Request};
+use pengine_control::{Change, Forecast, NodeChange, Reply, Request};
+use pengine_controller::forecast::of_prediction;
 use pengine_controller::scenario::{Question, QuestionError};
 
 use crate::access::Visitor;
@@ -15,8 +18,8 @@ use crate::cluster::{in_background, off_topic};
 use crate::diagnosis::passages;
 use crate::document::editable;
 use crate::layout::page;
-use crate::overview::{Board, Condition, Service};
-use crate::plan::{self, Plan, PlannedFor, has_majority};
+use crate::overview::{Board, Service};
+use crate::plan::{self, Plan, PlannedFor};
 use crate::problem::Problem;
 
 pub(super) const PATH: &str = "/what-if";
@@ -56,9 +59,6 @@ pub(super) async fn show(
         ..Injections::default()
     };
     let standby = with("standby");
-    let online = board.nodes.iter().filter(|node| !matches!(node.condition, Condition::Offline | Condition::Unclean)).count();
-    let gone = injections.node_fail.len() + injections.node_down.len();
-    let is_minority = gone > 0 && !loses_quorum && !has_majority(online.saturating_sub(gone), online);
     let is_unknown = !failing.is_empty() && injections.operations.is_empty();
     let expected = value(EXPECTED).trim().to_owned();
     let is_asked = !injections.is_empty() || !standby.is_empty() || loses_quorum || !expected.is_empty();
@@ -71,7 +71,8 @@ pub(super) async fn show(
         let plan = in_background(move || {
             let document = if loses_quorum { without_quorum(&document)? } else { document };
             let answer = (!expected.is_empty()).then(|| why_not(&document, &expected, injections.clone())).transpose()?;
-            Ok::<_, Problem>((Plan::of(&document, injections, PlannedFor::Now)?, answer))
+            let forecast = predict(&document, injections.clone())?;
+            Ok::<_, Problem>((Plan::of(&document, injections, PlannedFor::Now)?.with_forecast(Some(forecast)), answer))
         });
         let (plan, answer) = plan.await??;
         Some(html! {
@@ -120,11 +121,17 @@ pub(super) async fn show(
             div.buttons { button.main { "Try it" } a href=(super::audit::PATH) { "Try every failure" } }
         }
         @if is_unknown { p.verdict.notable role="alert" { (no_failure(failing, &parts)) } }
-        @if is_minority { p.verdict.notable { "So many nodes are gone that the others normally lose the quorum. Choose that, too." } }
         @if !is_asked && !chosen.is_empty() && !is_unknown { p { "Choose something that fails." } }
         @if let Some(plan) = plan { (plan) }
     };
     Ok(page(&session, PATH, "What if", &content))
+}
+
+fn predict(document: &str, injections: Injections) -> Result<Forecast, Problem> {
+    let situation =
+        Situation::recorded(plan::parse(document)?, Settings { now: now(), ..Settings::default() }, Premises::default());
+    let prediction = Question::default().after(injections).predict(&situation);
+    Ok(of_prediction(&prediction.map_err(|error| Problem::Invalid(error.to_string()))?))
 }
 
 /// The answer to an expectation with the CIB that it is for, or the mistake in the expectation.

@@ -19,7 +19,8 @@ Example:
 
 /// Run a cluster in memory, to try pengine's commands and its console without machines
 ///
-/// All nodes of the configuration are online. The agents are simulated: each succeeds after a moment, unless the parameter `practice-fails`
+/// All nodes of the configuration are online. If it has none, it gets alice, bob and carol, and a fence device for them.
+/// The agents are simulated: each succeeds after a moment, unless the parameter `practice-fails`
 /// of a resource names the action, such as `practice-fails=start`. `practice-reason` is the reason that it gives then.
 #[derive(Debug, Parser)]
 #[command(name = "pengine-practice", version, after_help = EXAMPLES)]

@@ -2,8 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use pengine::Cib;
-use pengine::crm_language::{is_language, parse};
+use pengine::cib::EditableCib;
+use pengine::crm_language::{LoadMode, LoadOptions, is_language, load, parse};
+use pengine::{Cib, Settings, Snapshot};
 
 use crate::past::Past;
 
@@ -59,5 +60,18 @@ fn cib_of(text: String) -> Result<Cib, Vec<String>> {
     } else {
         text
     };
-    Cib::parse(xml).map_err(|error| vec![error.to_string()])
+    let cib = Cib::parse(xml).map_err(|error| vec![error.to_string()])?;
+    if cib.section("nodes").is_some_and(|nodes| nodes.children().next().is_some()) { Ok(cib) } else { completed(&cib) }
+}
+
+/// A configuration without nodes is a part of one, as guides print it. It gets nodes, and a fence device if it needs one.
+fn completed(part: &Cib) -> Result<Cib, Vec<String>> {
+    let mut text = "node alice\nnode bob\nnode carol\n".to_owned();
+    if Snapshot::read(part, &Settings::default()).misses_fence_device() {
+        text += "primitive practice-power stonith:fence_dummy params pcmk_host_list=\"alice bob carol\"\n";
+    }
+    let mut cib = EditableCib::parse(&part.to_xml()).map_err(|error| vec![error.to_string()])?;
+    load(&mut cib, &text, &LoadOptions::new(LoadMode::Add))
+        .map_err(|errors| Vec::from_iter(errors.iter().map(ToString::to_string)))?;
+    Cib::parse(cib.to_xml()).map_err(|error| vec![error.to_string()])
 }

@@ -14,7 +14,7 @@ mod signals;
 mod watchdog;
 
 pub(crate) use durations::Durations;
-pub(crate) use incidents::IncidentReporter;
+pub(crate) use incidents::{IncidentRecords, IncidentReporter};
 pub use logging::{LogFormat, LogTarget, Logging};
 pub use metrics::Metrics;
 pub use notify::Notifier;

@@ -5,7 +5,10 @@ use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use pengine_control::{Event as ClusterEvent, ExtendedRequest, Happening, Refusal, Reply, ReplyDetails, Request, WithFields};
+use pengine_control::{
+    AgentAnswer, Directories, Event as ClusterEvent, ExtendedRequest, Happening, Refusal, Reply, ReplyDetails, Request,
+    WithFields,
+};
 use pengine_controller::compat::{RequestDetails, line_of_reply, parse_line};
 use serde::Serialize;
 use tokio::io::AsyncWriteExt;
@@ -43,6 +46,7 @@ pub(super) struct Connection {
     pub(super) store: Option<PathBuf>,
     pub(super) evidence: Option<Arc<crate::disk::EvidenceStore>>,
     pub(super) other_nodes: Option<Arc<dyn InputSource>>,
+    pub(super) directories: Option<Arc<Directories>>,
     /// Closes when the server ends.
     pub(super) closing: watch::Receiver<()>,
 }
@@ -87,6 +91,12 @@ impl Connection {
                     Reply::Following => return self.send_events(&mut lines, &mut output).await,
                     refused => refused,
                 },
+                Ok((source, _)) if source.details.extended.as_deref() == Some(&ExtendedRequest::Directories) => {
+                    let mut details = ReplyDetails::default();
+                    details.directories = self.directories.as_deref().cloned().map(Box::new);
+                    send(&mut output, &WithFields { message: &Reply::Agent(AgentAnswer::Done), fields: &details }).await?;
+                    continue;
+                }
                 Ok((source, request)) if source.details.extended.as_deref().is_some_and(asks_for_files) => {
                     let wanted = source.details.extended.clone();
                     let reply = self.request(source, request).await;

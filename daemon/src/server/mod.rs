@@ -10,10 +10,12 @@ mod sender;
 mod socket;
 
 use std::future::Future;
-use std::path::PathBuf;
+use std::io;
+use std::path::{Path, PathBuf, absolute};
 use std::sync::Arc;
 use std::time::Duration;
 
+use pengine_control::Directories;
 use tokio::net::UnixStream;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::task::JoinSet;
@@ -77,6 +79,7 @@ pub struct Server {
     store: Option<PathBuf>,
     evidence: Option<Arc<EvidenceStore>>,
     other_nodes: Option<Arc<dyn InputSource>>,
+    directories: Option<Arc<Directories>>,
 }
 
 impl Server {
@@ -89,7 +92,7 @@ impl Server {
         let read_group = settings.read_group.as_deref();
         let policy = Policy::new(settings.group.as_deref().or_else(|| access::usual_group(read_group)), read_group)?;
         let socket = Socket::bind(&settings.path, policy.socket_access())?;
-        Ok(Self { socket, policy: Arc::new(policy), store: None, evidence: None, other_nodes: None })
+        Ok(Self { socket, policy: Arc::new(policy), store: None, evidence: None, other_nodes: None, directories: None })
     }
 
     /// Lets clients read the configurations that are saved in this folder.
@@ -102,6 +105,14 @@ impl Server {
     #[must_use]
     pub fn with_only_archive(self, node: String, folder: PathBuf) -> Self {
         self.with_inputs(Some(Arc::new(only_archive::OnlyArchive { node, folder })))
+    }
+
+    /// Tells clients where the saved inputs and the agents are.
+    pub(crate) fn with_directories(self, inputs: &Path, ocf_roots: &[PathBuf]) -> io::Result<Self> {
+        let mut directories = Directories::default();
+        directories.inputs = absolute(inputs)?;
+        directories.ocf_roots = ocf_roots.iter().map(absolute).collect::<io::Result<_>>()?;
+        Ok(Self { directories: Some(Arc::new(directories)), ..self })
     }
 
     /// Lets clients read the evidence on failures.
@@ -142,6 +153,7 @@ impl Server {
                                 store: self.store.clone(),
                                 evidence: self.evidence.clone(),
                                 other_nodes: self.other_nodes.clone(),
+                                directories: self.directories.clone(),
                                 closing: closed.clone(),
                             };
                             let policy = self.policy.clone();

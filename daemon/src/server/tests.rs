@@ -99,7 +99,9 @@ impl Peer {
         let (closing, closed) = watch::channel(());
         let sender = Sender { access, user: "eve".to_owned(), limited: None };
         tokio::spawn(async move {
-            Connection { inbox, store: None, evidence: None, other_nodes: None, closing: closed }.answer(theirs, &sender).await
+            Connection { inbox, store: None, evidence: None, other_nodes: None, directories: None, closing: closed }
+                .answer(theirs, &sender)
+                .await
         });
         let (input, output) = ours.into_split();
         Self { input: BufReader::new(input), output, events, _closing: closing }

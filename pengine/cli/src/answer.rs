@@ -1,9 +1,10 @@
 //! Input and output of the commands that answer a question about a CIB.
 
 use clap::ValueEnum;
-use pengine::report::Chunk;
+use pengine::report::{Chunk, fold_long_lines};
 use pengine::simulate::EffectiveTime;
 use pengine::{Cib, Settings};
+use serde::Serialize;
 
 use super::input::Source;
 use super::output::{ignore_closed_pipe, write_chunks};
@@ -18,16 +19,17 @@ pub(super) enum Format {
     Json,
 }
 
-/// Formats an answer as text or JSON.
-macro_rules! answer_text {
-    ($format:expr, $answer:expr) => {
-        match $format {
-            Format::Text => $answer.to_text(),
-            Format::Json => $answer.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
-        }
-    };
+impl Format {
+    /// Writes an answer to standard output. `text` makes its words for people.
+    pub(super) fn write<T: Serialize>(self, answer: &T, text: impl FnOnce(&T) -> String) -> Result<(), CommandError> {
+        write(match self {
+            Self::Text => fold_long_lines(&text(answer)),
+            Self::Json => {
+                serde_json::to_string_pretty(answer).map_err(|error| CommandError::new(status::SOFTWARE, error))? + "\n"
+            }
+        })
+    }
 }
-pub(super) use answer_text;
 
 /// The settings for a CIB from this source, with the effective time.
 pub(super) fn settings(source: &Source, cib: &mut Cib, datetime: Option<&str>) -> Settings {

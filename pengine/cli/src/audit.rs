@@ -6,13 +6,13 @@ use clap::{Args, ValueEnum};
 use pengine::audit::{Audit, Premises, Scenario};
 use pengine::cib::ElementRef;
 use pengine::cib::edit::is_resource;
+use pengine::report::fold_long_lines;
 use pengine_host::files::NewFile;
 
 use super::answer;
-use super::cluster::corosync_conf;
-use super::input::{InputArgs, Source};
-use super::output::{print_note, print_warning};
-use super::report_files;
+use super::input::InputArgs;
+use super::output::print_warning;
+use super::situation::with_votes_of_report;
 use super::socket::SocketArg;
 use super::{CommandError, parallel, real_now, status};
 
@@ -184,28 +184,12 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
     let verdict = audit.verdict(report);
     args.write(match args.output_as {
         Format::Json => verdict.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
-        _ if args.all => verdict.to_full_text(),
-        _ => verdict.to_text(),
+        _ if args.all => fold_long_lines(&verdict.to_full_text()),
+        _ => fold_long_lines(&verdict.to_text()),
     })?;
     // A person who doesn't get the text should see them, too.
     if args.output_as == Format::Json || args.output.is_some() {
         verdict.warnings.iter().for_each(print_warning);
     }
     Ok(if verdict.sound { 0 } else { status::INCOMPLETE })
-}
-
-/// The premises of the command line, and the votes in the corosync.conf of a report.
-pub(super) fn with_votes_of_report(given: Premises, is_quorum_given: bool, source: &Source) -> Premises {
-    let Some((path, text)) = source.report().and_then(report_files::corosync_conf) else { return given };
-    let conf = match corosync_conf::Section::parse(&text) {
-        Ok(conf) => conf,
-        Err(error) => {
-            print_warning(format_args!("the votes in {} are ignored: {error}", path.display()));
-            return given;
-        }
-    };
-    let premises = conf.voters().fold(given, Premises::voter);
-    let needed = conf.nodes_for_quorum().filter(|_| !is_quorum_given);
-    needed.iter().for_each(|_| print_note(format_args!("the quorum is that of {}", path.display())));
-    needed.into_iter().fold(premises, Premises::quorum)
 }

@@ -7,16 +7,19 @@ use clap::Args;
 use pengine::Severity;
 use pengine::agent::SourceText;
 use pengine::check::{Code, Finding, Findings, Place, check_language, check_parsed, unmonitored};
+use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::is_language;
+use pengine::report::fold_long_lines;
 use pengine::simulate::EffectiveTime;
+use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
 
 use super::answer::{Format, write};
-use super::input::InputArgs;
+use super::input::{InputArgs, Source};
 use super::language_errors::lines_around;
 use super::output::{print_note, print_remark, wants_colour};
 use super::pasted::{is_lone_configuration, whole_cib};
 use super::socket::SocketArg;
-use super::{CommandError, real_now, status};
+use super::{CommandError, directories, real_now, status};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -59,7 +62,7 @@ pub struct CheckArgs {
 /// Checks a configuration. Returns the exit status.
 pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandError> {
     if let Some(name) = &args.explain {
-        write(explanation(name)?)?;
+        write(fold_long_lines(&explanation(name)?))?;
         return Ok(0);
     }
     let source = args.input.source(socket);
@@ -71,16 +74,38 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
     let reported: Vec<usize> = in_language.iter().flat_map(|found| &found.findings).map(|at| at.place.span.start).collect();
     let cib = source.parse_checked(text.clone(), &reported).map_err(unreadable)?;
     let now = EffectiveTime::of(&cib, None, real_now()).now;
-    let found = match in_language {
+    let mut found = match in_language {
         Some(found) => found,
         None => check_parsed(&text, &cib, now).map_err(|error| CommandError::new(status::SOFTWARE, error))?,
     };
+    found.findings.extend(typos_for_agents(&source, &text, socket).map_err(unreadable)?);
+    found.findings.sort_by_key(|finding| finding.place.span.start);
     write(match args.output_as {
         Format::Text => text_report(&text, &source.name(), &found, if args.all { usize::MAX } else { SHOWN_OF_A_KIND }),
         Format::Json => found.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
     })?;
     note_unmonitored(&unmonitored(&cib, now), if args.all { usize::MAX } else { SHOWN_OF_A_KIND });
     Ok(if found.findings.is_empty() { 0 } else { FOUND })
+}
+
+/// What `configure load` finds with the agents of this machine. The cluster may have other agents, so only likely typos count.
+fn typos_for_agents(source: &Source, text: &str, socket: &SocketArg) -> Result<Vec<Finding>, CommandError> {
+    let cib = source.parse_editable(text)?;
+    let catalog =
+        if matches!(source, Source::RunningCluster { .. }) { directories::agents(&socket.path()) } else { AgentCatalog::new() };
+    let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+    let places: BTreeMap<&str, usize> = resources.filter_map(|element| element.id().zip(element.position())).collect();
+    let remarks = catalog.remarks(EditableCib::empty(cib.schema()).root(), cib.root());
+    let typos = remarks.into_iter().filter(|remark| matches!(remark.kind, RemarkKind::Mistaken | RemarkKind::Misspelt));
+    let finding = |Remark { id, text: message, .. }| Finding {
+        code: Code::InvalidValue,
+        severity: Severity::Warning,
+        message,
+        place: Place::of_word(text, places.get(id.as_str()).copied().unwrap_or_default()),
+        id: Some(id),
+        related: None,
+    };
+    Ok(typos.map(finding).collect())
 }
 
 /// Names at most `most` resources without a monitor.
@@ -126,17 +151,21 @@ fn text_report(text: &str, name: &str, found: &Findings, most: usize) -> String 
     let text = &SourceText::new(text);
     let mut report = String::new();
     let mut counts: BTreeMap<Code, usize> = BTreeMap::new();
-    for finding in &found.findings {
+    // The usual tools leave out timeouts, so those findings would hide all others.
+    let (timeouts, others): (Vec<&Finding>, Vec<&Finding>) =
+        found.findings.iter().partition(|finding| finding.code == Code::NoTimeout);
+    let most = |code| if code == Code::NoTimeout && most == SHOWN_OF_A_KIND { 1 } else { most };
+    for finding in others.into_iter().chain(timeouts) {
         let count = counts.entry(finding.code).or_default();
         *count += 1;
-        if *count <= most {
+        if *count <= most(finding.code) {
             report.push_str(&render(&renderer, text, name, finding));
             report.push_str("\n\n");
         }
     }
-    for (code, count) in counts.into_iter().filter(|(_, count)| *count > most) {
+    for (code, count) in counts.into_iter().filter(|&(code, count)| count > most(code)) {
         let severity = severity_name(code.severity());
-        report.push_str(&format!("{severity}[{}]: {} more of this kind; --all shows them\n\n", code.name(), count - most));
+        report.push_str(&format!("{severity}[{}]: {} more of this kind; --all shows them\n\n", code.name(), count - most(code)));
     }
     let errors = found.findings.iter().filter(|finding| finding.severity == Severity::Error).count();
     let warnings = found.findings.len() - errors;
@@ -157,7 +186,7 @@ fn render(renderer: &Renderer, text: &SourceText<'_>, name: &str, finding: &Find
     if let Some((place, label)) = &finding.related {
         group = group.element(snippet(place, AnnotationKind::Context, Some(label)));
     }
-    renderer.render(&[group])
+    fold_long_lines(&renderer.render(&[group]))
 }
 
 /// Names the element of a finding. The number of a node would tell nothing.

@@ -8,8 +8,10 @@ mod cluster;
 mod command_line;
 mod console;
 mod convert;
+mod directories;
 #[cfg(test)]
 mod documented_commands;
+mod evidence;
 mod explain;
 mod failure_logs;
 mod handover_gate;
@@ -27,8 +29,8 @@ mod report_files;
 mod running_cluster;
 mod shell;
 mod simulate;
+mod situation;
 mod socket;
-mod stateless;
 mod test;
 mod time;
 mod word_order;
@@ -187,7 +189,7 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
         Command::History(args) => history::run(&args, &cli.socket),
         Command::Convert(args) => convert::run(&args),
         Command::Report(args) => report::run(&args, &cli.socket),
-        Command::Agent(args) => agent::run(&args),
+        Command::Agent(args) => agent::run(&args, &cli.socket),
         Command::Console(args) => console::run(&args, &cli.socket),
         Command::Completions(args) => shell::completions(&args),
         Command::Manual(args) => shell::manual(&args, Cli::command()),

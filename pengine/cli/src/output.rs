@@ -5,7 +5,7 @@ use std::io::{self, BufWriter, ErrorKind, IsTerminal, Write};
 
 use clap::builder::styling::{AnsiColor, Style};
 use pengine::Severity;
-use pengine::report::Chunk;
+use pengine::report::{Chunk, fold_long_lines};
 pub(super) use pengine_host::files::NewFile;
 
 use super::{CommandError, status};
@@ -19,7 +19,7 @@ pub(super) fn print_remark(severity: Severity, code: Option<&str>, text: impl Di
     };
     let style = if wants_colour_on_stderr() { colour.on_default().bold() } else { Style::new() };
     let code = code.map(|code| format!("[{code}]")).unwrap_or_default();
-    print_stderr(&format!("{style}{word}{code}{style:#}: {text}"));
+    print_stderr(&fold_long_lines(&format!("{style}{word}{code}{style:#}: {text}")));
 }
 
 pub(super) fn print_error(error: impl Display) {

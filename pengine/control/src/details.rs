@@ -1,5 +1,7 @@
 //! Further fields of requests and replies. Older daemons and clients ignore them.
 
+use std::path::PathBuf;
+
 use serde::{Deserialize, Serialize};
 
 use crate::{Change, Forecast, Original, Problem, Version};
@@ -89,6 +91,20 @@ pub struct ReplyDetails {
     /// The answer to [`ExtendedRequest::Evidence`](crate::ExtendedRequest::Evidence), the oldest first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub evidence: Vec<crate::Evidence>,
+    /// The answer to [`ExtendedRequest::Directories`](crate::ExtendedRequest::Directories). A practice cluster has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub directories: Option<Box<Directories>>,
+}
+
+/// Where a node has its files.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Directories {
+    /// The saved inputs of its decisions.
+    pub inputs: PathBuf,
+    /// The roots of its OCF agents, in the order in which it searches them.
+    pub ocf_roots: Vec<PathBuf>,
 }
 
 /// Inputs of decisions that a node has on its disk.

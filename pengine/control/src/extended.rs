@@ -99,6 +99,9 @@ pub enum ExtendedRequest {
         /// The target. Without one, all nodes.
         node: Option<String>,
     },
+    /// Where the node has its agents and its saved inputs, in the [details](crate::ReplyDetails) of an
+    /// [`AgentAnswer::Done`](crate::AgentAnswer::Done).
+    Directories,
 }
 
 /// What a fence device does to a node.
@@ -127,6 +130,7 @@ impl ExtendedRequest {
             Self::RestartOn { resource, dry_run, .. } => {
                 Request::Change { change: Change::Resource { resource, change: ResourceChange::Restart }, dry_run }
             }
+            Self::Directories => Request::Status,
             // This needs the right to read everything.
             Self::Configurations | Self::InputsOfOthers { .. } | Self::Evidence => {
                 Request::Preview { change: Change::Cib(CibChange::Patch { xml: "<patch/>".to_owned(), base: None }) }

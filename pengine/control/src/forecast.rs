@@ -16,6 +16,10 @@ pub struct Forecast {
     pub actions: Vec<Step>,
     /// What these mean for each resource and node: a stop and a start are a restart or a move.
     pub summary: Vec<Step>,
+    /// What all this comes to, ranked. An older daemon doesn't tell.
+    #[doc(hidden)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub outcome: Option<serde_json::Value>,
     /// The problems that the change causes, and all that stays blocked.
     pub problems: Vec<Problem>,
     /// What must hold for all this to come true.

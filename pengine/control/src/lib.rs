@@ -26,7 +26,9 @@ pub use change::*;
 #[cfg(unix)]
 pub use client::{Client, ClientError, exit_status};
 pub use copy::copy_variable;
-pub use details::{Aim, InputFile, NamedUser, NodeInputs, ReplyDetails, RequestOptions, SavedConfiguration, WithFields};
+pub use details::{
+    Aim, Directories, InputFile, NamedUser, NodeInputs, ReplyDetails, RequestOptions, SavedConfiguration, WithFields,
+};
 #[doc(hidden)]
 pub use edit::{Original, repeat_while_stale};
 pub use event::*;

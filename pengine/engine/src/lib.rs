@@ -71,6 +71,14 @@ pub mod simulate {
     pub use crate::report::session::{Shortcuts, simulate_with};
 }
 
+/// The way from what is known of a cluster to what it comes to.
+#[doc(hidden)]
+pub mod outcome {
+    pub use crate::analysis::audit::situation::{Prediction, Situation};
+    pub use crate::analysis::outcome::{Act, Effect, EffectKind, Groups, MissingVotes, Outcome, Override, State, Step};
+    pub use crate::report::outcome::Tense;
+}
+
 /// Plans for taking one node after the other out of service.
 #[doc(hidden)]
 pub mod roll {
@@ -97,6 +105,6 @@ pub mod history {
     // The programs of this project share the action log. It is no part of the API.
     #[doc(hidden)]
     pub use crate::report::history::{
-        ActionLog, Actions, Clues, Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Loss, Passage,
+        ActionLog, Actions, Clues, Ending, Incident, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Loss, Passage,
     };
 }

@@ -180,7 +180,7 @@ impl<'b> Sheet<'b> {
         let Frame { x, y, width } = frame;
         self.cover([x, y, frame.right(), y + BOX_HEIGHT]);
         let id = ElementRef::id(branch.definition).unwrap_or_default();
-        let standing = Standing::of(branch.definition, self.board).with_outages(self.view);
+        let standing = Standing::of(branch.definition, self.board, &self.view.down());
         let ((class, sign, _), state) = (standing.state.look(), standing.text());
         let blame = match branch.blame {
             Blame::Cause => ", the cause",

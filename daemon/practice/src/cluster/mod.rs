@@ -27,7 +27,7 @@ pub enum PracticeError {
     #[error(transparent)]
     Cib(#[from] pengine::CibError),
     /// It names no nodes.
-    #[error("the configuration has no nodes, so nothing can run; add some, such as <node id=\"1\" uname=\"alice\"/>")]
+    #[error("the configuration has no nodes, so nothing can run; add a cluster node, such as 'node alice'")]
     NoNodes,
 }
 

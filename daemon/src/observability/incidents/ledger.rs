@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use pengine::outcome::{EffectKind, Tense};
 use pengine_controller::verdict::short_list;
 use serde::{Deserialize, Serialize};
 
@@ -42,6 +43,10 @@ impl Ledger {
     /// The ledger of a new recipient, who isn't told about failures that are over.
     pub(super) fn starting_at(now: i64) -> Self {
         Self { seen_until: now - 1, ..Self::default() }
+    }
+
+    pub(super) fn is_collecting(&self) -> bool {
+        self.new.is_some()
     }
 
     /// Takes note that the recipient has got the oldest notice.
@@ -121,6 +126,11 @@ impl Incident {
         let own = survey.troubles.iter().filter(|trouble| self.subjects.contains_key(&trouble.subject));
         let texts: Vec<&String> = own.filter_map(|trouble| trouble.text.as_ref()).collect();
         self.notice.subjects = short_list(self.subjects.keys().map(String::as_str));
+        let mut outage = survey.outage.clone().about(|name| self.subjects.contains_key(name));
+        // A partition without quorum doesn't know what the other nodes run.
+        outage.effects.retain(|_| outage.no_quorum.is_none());
+        self.notice.outage = outage.sentences(Tense::Present);
+        self.notice.down = outage.resources(EffectKind::is_outage).into_iter().map(str::to_owned).collect();
         if !texts.is_empty() {
             self.notice.details = texts.iter().take(MAX_DETAILS).map(|text| text.chars().take(MAX_LENGTH).collect()).collect();
             self.notice.omitted = texts.len().saturating_sub(MAX_DETAILS);

@@ -5,12 +5,14 @@
 
 mod ledger;
 mod notice;
+mod records;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use pengine_control::{AgentRequest, Lifetime, Reply, Request};
+use pengine::outcome::Tense;
+use pengine_control::{AgentRequest, Evidence, Lifetime, Reply, Request};
 use pengine_controller::alerts::IncidentRecipient;
 use pengine_controller::core::change::records::INCIDENTS;
 use tokio::time::{Instant, sleep};
@@ -21,6 +23,8 @@ use crate::executor::AlertRunner;
 use crate::inbox::Inbox;
 use crate::node::Glances;
 use ledger::Ledger;
+use notice::Notice;
+pub(crate) use records::IncidentRecords;
 
 /// How many nodes have a ledger as their attribute. The attributes of a node go when it leaves.
 const COPIES: usize = 3;
@@ -35,6 +39,9 @@ pub(crate) struct IncidentReporter {
     glances: Glances,
     inbox: Inbox,
     runner: AlertRunner,
+    records: IncidentRecords,
+    /// The troubles of a new incident are being collected, so the next look needs the evidence.
+    is_collecting: bool,
     /// The ledgers that the core doesn't show yet, by recipient. While corosync waits for a lost node, no update reaches the core.
     unconfirmed: BTreeMap<String, Ledger>,
     /// The recipients whose last call has failed.
@@ -57,20 +64,20 @@ struct Look {
 
 impl Look {
     /// None if there is no recipient, which saves the cost of a verdict.
-    fn at(core: &Core) -> Option<Self> {
+    fn at(core: &Core, evidence: &[Evidence]) -> Option<Self> {
         let now = Timestamp::now().as_second();
         let with_copies = |recipient: IncidentRecipient| {
             let copies = core.private_values(&format!("{INCIDENTS}{}", recipient.id));
             (recipient, copies)
         };
         let recipients: Vec<_> = IncidentRecipient::all(core.document().cib(), now).into_iter().map(with_copies).collect();
-        (!recipients.is_empty()).then(|| Self { now, survey: core.survey(), recipients })
+        (!recipients.is_empty()).then(|| Self { now, survey: core.survey(evidence), recipients })
     }
 }
 
 impl IncidentReporter {
-    pub(crate) fn new(glances: Glances, inbox: Inbox, runner: AlertRunner) -> Self {
-        Self { glances, inbox, runner, unconfirmed: BTreeMap::new(), failures: BTreeMap::new() }
+    pub(crate) fn new(glances: Glances, inbox: Inbox, runner: AlertRunner, records: IncidentRecords) -> Self {
+        Self { glances, inbox, runner, records, is_collecting: false, unconfirmed: BTreeMap::new(), failures: BTreeMap::new() }
     }
 
     /// Runs until it is dropped.
@@ -78,7 +85,8 @@ impl IncidentReporter {
         let mut pause = PAUSES.0;
         loop {
             sleep(pause).await;
-            pause = if let Some(look) = self.glances.read(Look::at).await.flatten() {
+            let evidence = if std::mem::take(&mut self.is_collecting) { self.records.evidence().await } else { Vec::new() };
+            pause = if let Some(look) = self.glances.read(move |core| Look::at(core, &evidence)).await.flatten() {
                 self.report(&look).await
             } else {
                 // No later call of this node would take a failure back.
@@ -96,11 +104,12 @@ impl IncidentReporter {
         for (recipient, copies) in &look.recipients {
             pause = pause.min(Duration::from_secs(recipient.delay_s.into()) / 2).max(PAUSES.0);
             let ledger = self.updated_ledger(look, recipient, copies);
+            self.is_collecting |= ledger.is_collecting();
             let is_kept = self.keep(&ledger, &recipient.id, &look.survey.members, copies).await;
             let waits = self.failures.get(&recipient.id).is_some_and(|failure| failure.at.elapsed() < failure.wait);
             if let Some(notice) = ledger.owed.front().filter(|_| is_kept && !waits) {
                 let mut call = recipient.call.clone();
-                call.variables.extend(notice.variables(&look.survey.cluster));
+                call.variables.extend(notice.variables(&look.survey.cluster, &self.outcome(notice, &look.survey).await));
                 calls.extend(self.runner.start(call).map(|call| (recipient.id.clone(), ledger.clone(), call)));
             }
         }
@@ -117,6 +126,18 @@ impl IncidentReporter {
             }
         }
         pause
+    }
+
+    /// What is still down, and what was back after which time.
+    async fn outcome(&self, notice: &Notice, survey: &Survey) -> Vec<String> {
+        // The failure may have come directly after the look before the one that has found it.
+        let since = notice.began.saturating_sub_unsigned(PAUSES.1.as_secs() + 1);
+        let mut past = self.records.actions_since(since).await.outcome(since, &notice.down, survey.groups.clone());
+        past.effects.retain(|effect| effect.downtime_s.is_some());
+        if notice.ended.is_some() {
+            return past.sentences(Tense::Past);
+        }
+        [notice.outage.clone(), past.about(|name| !notice.down.contains(name)).sentences(Tense::Past)].concat()
     }
 
     fn updated_ledger(&mut self, look: &Look, recipient: &IncidentRecipient, copies: &BTreeMap<String, String>) -> Ledger {

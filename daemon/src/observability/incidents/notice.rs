@@ -1,5 +1,7 @@
 //! The message that an incident has begun or is over, and its words.
 
+use std::collections::BTreeSet;
+
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
@@ -12,6 +14,12 @@ pub(super) struct Notice {
     pub(super) ended: Option<i64>,
     /// The resources and nodes, as a short list.
     pub(super) subjects: String,
+    /// What was down when the incident was reported, as sentences.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) outage: Vec<String>,
+    /// The same as the names of primitives.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(super) down: BTreeSet<String>,
     /// What is wrong, and why.
     pub(super) details: Vec<String>,
     /// How many further details there were.
@@ -31,7 +39,7 @@ pub(super) struct Minority {
 
 impl Notice {
     /// The variables for an alert agent. `cluster` is the name of the cluster.
-    pub(super) fn variables(&self, cluster: &str) -> impl Iterator<Item = (String, String)> {
+    pub(super) fn variables(&self, cluster: &str, outcome: &[String]) -> impl Iterator<Item = (String, String)> + use<> {
         let time = |at: i64| Timestamp::from_second(at).map_or_else(|_| at.to_string(), |at| at.to_string());
         let (began, ended) = (time(self.began), self.ended.map(time));
         let (status, word, lead) = match &ended {
@@ -44,7 +52,8 @@ impl Notice {
             format!("this is the view of {sender}, whose partition ({members}) has no quorum; other nodes may be running the resources")
         });
         let details: Vec<String> = caveat.chain(self.details.iter().cloned()).collect();
-        let mut lines = vec![summary.clone(), lead];
+        let outcome = (!outcome.is_empty()).then(|| outcome.join(" "));
+        let mut lines = Vec::from_iter([summary.clone()].into_iter().chain(outcome.clone()).chain([lead]));
         lines.extend(details.iter().map(|detail| format!("* {detail}")));
         if self.omitted > 0 {
             lines.push(format!("* {} more, which 'pengine status' lists", self.omitted));
@@ -52,7 +61,7 @@ impl Notice {
         let text = lines.join("\n");
         let json = serde_json::json!({
             "id": self.id, "status": status, "cluster": cluster, "began": began, "ended": ended,
-            "summary": summary, "details": details, "text": without_markup(&text),
+            "summary": summary, "outcome": outcome, "details": details, "text": without_markup(&text),
         });
         [
             ("desc", summary),
@@ -84,7 +93,7 @@ mod tests {
     fn only_the_text_for_chat_services_is_escaped() {
         let reason = "<!channel> & @everyone [help](http://example.com)";
         let notice = Notice { details: vec![reason.to_owned()], ..Notice::default() };
-        let variables: BTreeMap<_, _> = notice.variables("shop").collect();
+        let variables: BTreeMap<_, _> = notice.variables("shop", &[]).collect();
         let json: serde_json::Value = serde_json::from_str(&variables["CRM_alert_incident_json"]).unwrap();
         let escaped = "* &lt;!channel&gt; &amp; @\u{200b}everyone [help]\u{200b}(http://example.com)";
         assert!(json["text"].as_str().unwrap().ends_with(escaped), "{json}");

@@ -7,7 +7,9 @@ use pengine_host::agents::AgentCatalog;
 use serde::Serialize;
 
 use super::answer::{Format, write};
+use super::directories;
 use super::output::wants_colour;
+use super::socket::SocketArg;
 use super::{CommandError, status};
 
 const EXAMPLES: &str = "\
@@ -61,8 +63,8 @@ struct AgentList {
 }
 
 /// Runs the command. Returns the exit status.
-pub(super) fn run(args: &AgentArgs) -> Result<u8, CommandError> {
-    let catalog = AgentCatalog::new();
+pub(super) fn run(args: &AgentArgs, socket: &SocketArg) -> Result<u8, CommandError> {
+    let catalog = directories::agents(&socket.path());
     write(match &args.command {
         AgentCommand::List { class } => list(&catalog, class.as_deref(), args.output_as)?,
         AgentCommand::Show { name } => show(&catalog, name, args.output_as)?,

@@ -7,7 +7,6 @@ use pengine::report::ComparisonReport;
 use pengine::schedule;
 use pengine_host::pacemaker::{CrmSimulate, FoundInput};
 
-use super::super::answer::{Format, answer_text, write};
 use super::super::{CommandError, parallel, status};
 use super::CommonArgs;
 use super::inputs;
@@ -28,7 +27,7 @@ pub(super) fn run(found: &[&Named<'_>], unusable: &[(&FoundInput, CommandError)]
     })?;
     results.extend(unusable.iter().map(|(found, error)| (found.input.short_name(), Err(error.message.clone()))));
     let report = ComparisonReport::of(format!("crm_simulate {version}"), results);
-    write(answer_text!(args.output_as, report))?;
+    args.output_as.write(&report, ComparisonReport::to_text)?;
     Ok(if report.differing.is_empty() && report.failed.is_empty() { 0 } else { status::INCOMPLETE })
 }
 

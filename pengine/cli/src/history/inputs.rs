@@ -14,7 +14,7 @@ use super::super::live::other_inputs::{OtherInputs, other_inputs, present_cib};
 use super::super::output::print_warning;
 use super::super::pasted::ForeignText;
 use super::super::socket::{SocketArg, user_state_folder};
-use super::super::{CommandError, real_now, status};
+use super::super::{CommandError, directories, real_now, status};
 
 /// How many inputs before and after the wanted ones are read. They may show a change during maintenance, and what became of a plan.
 const CONTEXT: usize = 100;
@@ -92,7 +92,7 @@ fn of_this_cluster(
     let report = if is_for_another_user() {
         with_logs(socket, since, until)?
     } else {
-        with_own(of_other_nodes(socket, since, until), since, until)?
+        with_own(socket, of_other_nodes(socket, since, until), since, until)?
     };
     if !required.is_in(&report) {
         let reason = "there are no saved scheduler inputs on this machine; use --dir to specify a directory or a report \
@@ -104,7 +104,7 @@ fn of_this_cluster(
 
 /// The same for a caller that needs only the action logs. These overlap, so it needs no warning about a missing node.
 pub(super) fn with_logs(socket: &SocketArg, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
-    with_own(other_inputs(socket, since, until)?.unwrap_or_default(), since, until)
+    with_own(socket, other_inputs(socket, since, until)?.unwrap_or_default(), since, until)
 }
 
 /// Only the daemon knows what the user in `CIB_user` may see, so root must not read the files for that user (IPC-6).
@@ -112,7 +112,7 @@ fn is_for_another_user() -> bool {
     std::env::var_os(pengine_control::USER_VARIABLE).is_some_and(|user| !user.is_empty() && user != "root" && user != "hacluster")
 }
 
-fn with_own(others: OtherInputs, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
+fn with_own(socket: &SocketArg, others: OtherInputs, since: Option<i64>, until: Option<i64>) -> Result<Report, CommandError> {
     let own = user_state_folder().map(|state| state.join("pengine/inputs"));
     let OtherInputs { mut report, are_all, .. } = others;
     report.unreadable.iter().for_each(|(path, error)| print_warning(unreadable(path, error).message));
@@ -121,7 +121,10 @@ fn with_own(others: OtherInputs, since: Option<i64>, until: Option<i64>) -> Resu
     }
     // After a takeover, Pacemaker's inputs may be the newest here. They don't belong among those of other daemons.
     let of_pacemaker = report.inputs.is_empty().then_some(SAVED_INPUTS);
-    let folders: Vec<PathBuf> = of_pacemaker.into_iter().chain([DAEMON_INPUTS]).map(PathBuf::from).chain(own).collect();
+    let folders: Vec<PathBuf> = match directories::of_daemon(&socket.path()) {
+        Some(daemon) if daemon.inputs != Path::new(DAEMON_INPUTS) => vec![daemon.inputs],
+        _ => of_pacemaker.into_iter().chain([DAEMON_INPUTS]).map(PathBuf::from).chain(own).collect(),
+    };
     let found = newest_inputs(&folders).map_err(|refused| unreadable(&refused.folder, &refused.error))?;
     report.inputs.splice(..0, near(Report::from(found).inputs, since, until));
     for folder in &folders {

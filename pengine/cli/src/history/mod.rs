@@ -9,9 +9,11 @@ mod show;
 use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 
+use super::evidence::{self, WithEvidence};
 use crate::time;
 use clap::{Args, Subcommand};
-use pengine::history::{ActionLog, Decisions, Selection};
+use pengine::history::{ActionLog, Decision, Decisions, Selection};
+use pengine_controller::verdict::evidence_on_some;
 
 use super::answer::{Format, write};
 use super::output::{print_note, print_warning};
@@ -143,10 +145,12 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
                 .to_owned(),
         )?;
     }
-    let decisions = Decisions::of(decisions);
-    write(match args.common.output_as {
-        Format::Text => decisions.to_text(time::text),
-        Format::Json => decisions.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
+    let has_failure = decisions.iter().any(|decision| decision.failures().next().is_some());
+    let all = if has_failure { evidence::of_cluster_or_report(path, socket) } else { Vec::new() };
+    let on = |decisions: &[Decision]| evidence_on_some(decisions.iter().flat_map(Decision::failures), &all);
+    let found = decisions.chunk_by(|one, next| one.incident == next.incident).flat_map(on).collect();
+    args.common.output_as.write(&WithEvidence { answer: &Decisions::of(decisions), evidence: found }, |whole| {
+        whole.answer.to_text_by_incident(time::text, |decisions| on(decisions).into_iter().flat_map(evidence::lines).collect())
     })?;
     Ok(0)
 }

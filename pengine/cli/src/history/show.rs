@@ -6,12 +6,12 @@ use clap::Args;
 use pengine::explain::explain;
 use pengine::history::{Decision, DecisionDetails};
 use pengine::report::document::PlannedAction;
+use pengine::report::passage;
 use pengine_control::Evidence;
 use pengine_controller::verdict::evidence_on;
 use pengine_host::pacemaker::{FoundInput, SavedInput};
 
-use super::super::answer::{Format, write};
-use super::super::live::evidence;
+use super::super::evidence::{self, WithEvidence};
 use super::super::socket::SocketArg;
 use super::super::{CommandError, status};
 use super::sequence::Sequence;
@@ -56,12 +56,9 @@ pub(super) fn run(args: &ShowArgs, socket: &SocketArg) -> Result<u8, CommandErro
     };
     let found: Vec<&Evidence> = decision.failures().filter_map(|failure| evidence_on(failure, &all)).collect();
     let details = DecisionDetails::of(wanted.input.path.display().to_string(), decision, explanations);
-    write(match args.common.output_as {
-        Format::Text => details.to_text(time::text) + &evidence::paragraphs(&found),
-        Format::Json => {
-            let text = details.to_json().and_then(|text| evidence::insert_in_json(&text, &found));
-            text.map_err(|error| CommandError::new(status::SOFTWARE, error))?
-        }
+    args.common.output_as.write(&WithEvidence { answer: &details, evidence: found }, |whole| {
+        let paragraphs = whole.evidence.iter().map(|found| format!("\n{}", passage::to_text(&[evidence::passage(found)])));
+        details.to_text(time::text) + &String::from_iter(paragraphs)
     })?;
     Ok(0)
 }

@@ -5,13 +5,17 @@ use std::time::{Duration, Instant};
 
 use clap::{Arg, Args};
 use pengine::cib::{EditableCib, write_xml};
+use pengine::outcome::{Outcome, Tense};
+use pengine::report::fold_long_lines;
 use pengine_control::{
     Aim, Change, CibChange, ClusterStatus, ExtendedRequest, Forecast, NodeChange, Original, Reply, Request, RequestOptions,
-    ResourceChange, Version, exit_status, repeat_while_stale,
+    Version, exit_status, repeat_while_stale,
 };
 use pengine_controller::compat::AskLine;
 use pengine_controller::core::Ask;
-use pengine_controller::forecast::{effect_text, kill_warnings, outcome_text, repair_warnings, stop_warning, stopping_text};
+use pengine_controller::forecast::{
+    effect_text, kill_warnings, outcome_of, outcome_text, repair_warnings, set_outcome, stop_warning, stopping_text,
+};
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -82,6 +86,7 @@ pub(super) struct Submission {
     /// The resources that the command names.
     named: Vec<String>,
     lenient: bool,
+    leaves_constraints: bool,
     /// If what it removes doesn't stop, the daemon restores the configuration.
     restores: bool,
     /// What a new configuration was made from.
@@ -114,6 +119,7 @@ impl From<Change> for Submission {
             goal: change.clone(),
             form: Form::Change(change),
             lenient: false,
+            leaves_constraints: true,
             restores: false,
             original: None,
         }
@@ -143,27 +149,12 @@ impl Submission {
         if self.changes_nothing(forecast) {
             return "Nothing has changed, because the configuration is already as requested".to_owned();
         }
-        let is_cleanup = |change: &Change| matches!(change, Change::Resource { change: ResourceChange::Cleanup { .. }, .. });
-        after.map_or_else(
-            || effect_text(forecast),
-            |after| outcome_text(forecast, after, parts_of(&self.goal).iter().any(is_cleanup)),
-        )
+        after.map_or_else(|| effect_text(forecast), |after| outcome_text(forecast, after))
     }
 
-    /// The mode that the command has put a node or a resource in. The effect doesn't show it if nothing has to move.
-    fn new_modes(&self) -> String {
-        let line = |change: &Change| {
-            let (name, mode) = match change {
-                Change::Node { node, change: NodeChange::Standby { on: true } } => (node, "in standby"),
-                Change::Node { node, change: NodeChange::Standby { on: false } } => (node, "out of standby"),
-                Change::Node { node, change: NodeChange::Maintenance { on: true } } => (node, "in maintenance"),
-                Change::Node { node, change: NodeChange::Maintenance { on: false } } => (node, "out of maintenance"),
-                Change::Resource { resource, change: ResourceChange::Unmanage } => (resource, "unmanaged"),
-                _ => return None,
-            };
-            Some(format!("{name} is now {mode}\n"))
-        };
-        parts_of(&self.goal).iter().filter_map(line).collect()
+    /// The same change, whose constraints the command removes again.
+    pub(super) fn for_a_moment(self) -> Self {
+        Self { leaves_constraints: false, ..self }
     }
 
     /// The same, with the resources that the command names.
@@ -222,9 +213,9 @@ pub(super) struct Saved {
     pub(super) effect: Option<String>,
     #[serde(skip)]
     pub(super) is_same: bool,
-    /// A line for each node or resource whose mode has changed.
-    #[serde(skip)]
-    modes: String,
+    /// A sentence for each standby, maintenance, move or ban that it has ended or begun.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    overrides: Vec<String>,
 }
 
 impl ChangeArgs {
@@ -297,7 +288,8 @@ impl ChangeArgs {
         let done = if self.wait.is_wanted() { "saved and carried out" } else { "saved" };
         let effect = saved.effect.as_ref().map_or_else(String::new, |effect| format!("{effect}\n"));
         let version = format!("The change is {done}; the CIB is at version {}\n", saved.version);
-        daemon.show(|_| if saved.is_same { effect } else { format!("{}{effect}{version}", saved.modes) }, saved)
+        let overrides = String::from_iter(saved.overrides.iter().map(|sentence| format!("{sentence}\n")));
+        daemon.show(|_| if saved.is_same { effect } else { fold_long_lines(&format!("{effect}{overrides}{version}")) }, saved)
     }
 
     /// Makes a change, and waits for it if the user wants that.
@@ -341,8 +333,9 @@ impl ChangeArgs {
             print_warning(format_args!("after this change, {miss}"));
         }
         let is_same = forecast.as_ref().is_some_and(|forecast| change.changes_nothing(forecast));
+        let overrides = forecast.as_ref().map(outcome_of).unwrap_or_default().override_sentences(Tense::Present).collect();
         let effect = forecast.map(|forecast| change.effect(&forecast, after.as_ref()));
-        Ok(Saved { version, effect, is_same, modes: change.new_modes() })
+        Ok(Saved { version, effect, is_same, overrides })
     }
 
     /// What the daemon can't tell from an edit of the configuration alone.
@@ -360,12 +353,15 @@ impl ChangeArgs {
     pub(super) fn plan(&self, daemon: &Daemon, change: &Submission) -> Result<Plan, CommandError> {
         let mut options = self.options(change);
         options.aim = self.aim(change).map(Box::new);
-        let (reply, details) = match &change.form {
+        let (reply, mut details) = match &change.form {
             Form::Change(change) => daemon.send(&Request::Change { change: change.clone(), dry_run: true }, &options, None)?,
             Form::Extended(_, trial) => daemon.send_extended(trial, &options)?,
             Form::Ask(ask) => daemon.send_ask(&AskLine { ask: ask.clone(), dry_run: true }, &options)?,
         };
         let Reply::Plan { text } = reply else { return Err(unexpected_reply(reply)) };
+        if let Some(forecast) = details.forecast.as_mut().filter(|_| !change.leaves_constraints) {
+            set_outcome(forecast, &Outcome { begun: Vec::new(), ..outcome_of(forecast) });
+        }
         if self.no_interruption {
             refuse_interruptions(daemon, details.forecast.as_ref(), &change.named)?;
         }

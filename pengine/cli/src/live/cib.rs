@@ -88,7 +88,7 @@ impl EditArgs {
         let change = Change::Cib(change);
         let is_forced = self.change.is_forced();
         if let Some(preview) = check_change(daemon, &change, Refuses::of(self.strict, is_forced))? {
-            preview.check_agents(is_forced)?;
+            preview.check_agents(daemon, is_forced)?;
         }
         self.change.make_until(daemon, Submission::from(change).restoring(restores), deadline)
     }

@@ -2,23 +2,31 @@
 
 use std::path::{Path, PathBuf};
 
+use pengine::outcome::{Outcome, Tense};
 use pengine::report::document::Role;
+use pengine::{Cib, is_of_pengined};
 use pengine_control::{
-    Client, ClientError, ClusterStatus, Health, Problem, Refusal, Reply, ReplyDetails, Request, RequestOptions, TransitionState,
+    Client, ClientError, ClusterStatus, Evidence, Health, Problem, Refusal, Reply, ReplyDetails, Request, RequestOptions,
+    TransitionState,
 };
-use pengine_controller::verdict::compat::from_reply;
-use pengine_controller::verdict::{Issue, IssueKind, Verdict, short_list};
+use pengine_controller::verdict::compat::{from_reply, to_reply};
+use pengine_controller::verdict::{Issue, Verdict, short_list};
 use serde::Serialize;
 
 use super::super::CommandError;
 use super::events::counted;
+use super::node_removal::daemon_at;
 use super::overview::Outline;
 use super::palette::{Palette, Tone};
 use super::{Daemon, status_over, unexpected_reply};
+use crate::evidence;
+use crate::input::Source;
+use crate::situation::Situation;
+use crate::socket::SocketArg;
 
 /// The state of the cluster, and its problems.
 #[derive(Debug, Serialize)]
-pub(super) struct StatusReport {
+pub(crate) struct StatusReport {
     #[serde(flatten)]
     pub(super) status: ClusterStatus,
     /// The problems; `None` if the daemon is too old to report them.
@@ -26,8 +34,13 @@ pub(super) struct StatusReport {
     pub(super) health: Option<Health>,
     /// What is no problem, but good to know.
     notes: Vec<Problem>,
+    /// What is down.
+    pub(super) outage: Outcome,
+    /// The name of a file, and what its cluster is going to do.
     #[serde(skip)]
-    pub(super) verdict: Verdict,
+    pub(super) saved: Option<(String, Outcome)>,
+    #[serde(skip)]
+    pub(crate) verdict: Verdict,
     #[serde(skip)]
     outline: Outline,
     /// The state as the daemon has sent it, with the last known roles.
@@ -43,15 +56,68 @@ impl StatusReport {
     pub(super) fn ask(daemon: &Daemon, client: &mut Client) -> Result<Self, CommandError> {
         let recorded = status_over(client)?;
         let reply = health_over(client)?;
-        let (status, outline) = (with_unknown_roles(recorded.clone()), daemon.outline(client)?);
-        let verdict = verdict_in(reply.as_ref());
-        let outline = outline.doubting(&verdict);
-        let (mut health, details) = reply.unzip();
-        let mut notes = details.unwrap_or_default().notes;
-        if let (Some(health), Some(socket)) = (&mut health, &daemon.named_socket) {
-            health.problems.iter_mut().chain(&mut notes).for_each(|problem| problem.remedy = add_socket(&problem.remedy, socket));
+        let mut report = Self::new(recorded, reply, daemon.outline(client)?, || {
+            evidence::of_cluster(&SocketArg::of(Some(daemon.socket.clone())))
+        });
+        if let (Some(health), Some(socket)) = (&mut report.health, &daemon.named_socket) {
+            health
+                .problems
+                .iter_mut()
+                .chain(&mut report.notes)
+                .for_each(|problem| problem.remedy = add_socket(&problem.remedy, socket));
         }
-        Ok(Self { status, health, notes, verdict, outline, recorded, socket: daemon.named_socket.clone() })
+        Ok(Self { socket: daemon.named_socket.clone(), ..report })
+    }
+
+    /// The same from any source. `plan` is what its cluster is going to do.
+    pub(crate) fn of(situation: &Situation, plan: &Outcome) -> Result<Self, CommandError> {
+        let Situation { source, cluster } = situation;
+        if let Source::RunningCluster { socket } = source
+            && is_of_pengined(&cluster.cib)
+        {
+            let daemon = daemon_at(&SocketArg::of(socket.clone()));
+            return Self::ask(&daemon, &mut daemon.connect_with_timeout()?);
+        }
+        let (mut status, mut verdict) = Verdict::with_status(&cluster.cib, &cluster.settings);
+        if !plan.fenced.is_empty() || plan.effects.iter().any(|effect| !effect.is_old) {
+            status.transition.state = TransitionState::Running;
+        }
+        let file = if let Source::File(path) = source { Some(path.to_string_lossy()) } else { None };
+        verdict.refer_to_explain(file.as_deref(), situation.tool());
+        let report = Self::new(status, Some(to_reply(&verdict)), Outline::of(&cluster.cib), || situation.evidence());
+        Ok(Self { saved: Some((source.name(), plan.clone())), ..report })
+    }
+
+    /// The same for a state that has not come about, so that no command could act on it.
+    pub(crate) fn predicted(situation: &Situation, cib: &Cib) -> Self {
+        let (status, mut verdict) = Verdict::with_status(cib, &situation.cluster.settings);
+        verdict.drop_remedies();
+        Self::new(status, Some(to_reply(&verdict)), Outline::of(cib), Vec::new)
+    }
+
+    fn new(
+        recorded: ClusterStatus,
+        reply: Option<(Health, ReplyDetails)>,
+        outline: Outline,
+        evidence: impl FnOnce() -> Vec<Evidence>,
+    ) -> Self {
+        let mut verdict = verdict_in(reply.as_ref());
+        let (mut health, details) = reply.unzip();
+        if let Some(health) = health.as_mut().filter(|health| health.local_copy.is_none() && verdict.has_failures()) {
+            verdict.add_evidence(&evidence());
+            health.problems = to_reply(&verdict).0.problems;
+        }
+        Self {
+            status: with_unknown_roles(recorded.clone()),
+            health,
+            notes: details.unwrap_or_default().notes,
+            outage: verdict.outage(&recorded, &outline.groups),
+            saved: None,
+            outline: outline.doubting(&verdict),
+            verdict,
+            recorded,
+            socket: None,
+        }
     }
 
     /// Whether the cluster has no known problem.
@@ -68,10 +134,16 @@ impl StatusReport {
         self.health.as_ref().is_some_and(|health| health.local_copy.is_some())
     }
 
-    /// Says in one sentence whether all is well.
-    pub(super) fn headline(&self) -> (Tone, String) {
+    /// Says in one line what is down, and whether all else is well.
+    pub(crate) fn headline(&self) -> (Tone, String) {
+        let (mut sentences, (tone, summary)) = (self.outage.sentences(Tense::Present), self.summary());
+        sentences.extend(self.verdict.caveat());
+        let tone = if tone == Tone::Good && !sentences.is_empty() { Tone::Notable } else { tone };
+        (tone, [sentences, vec![summary]].concat().join(" "))
+    }
+
+    fn summary(&self) -> (Tone, String) {
         let offline: Vec<&str> = self.status.nodes.iter().filter(|node| !node.online).map(|node| node.name.as_str()).collect();
-        let lacks_replica = |issue: &Issue| matches!(issue.what, IssueKind::OutdatedReplicas { .. });
         let (tone, text) = match (self.verdict.distinct_problems().len(), self.status.transition.state) {
             (count @ 1.., _) => return (Tone::Bad, format!("The cluster has {}.", counted(count, "problem"))),
             _ if self.is_local_copy() => {
@@ -86,9 +158,7 @@ impl StatusReport {
                     format!("{} {verb} offline. The cluster has no other problems.", short_list(offline.into_iter())),
                 );
             }
-            (_, TransitionState::Idle) if self.verdict.issues().iter().any(lacks_replica) => {
-                (Tone::Notable, "Nothing has failed, but a primary has no replica that could take over.")
-            }
+            (_, TransitionState::Idle) if self.verdict.caveat().is_some() => (Tone::Notable, "Nothing has failed."),
             (_, TransitionState::Idle) => (Tone::Good, "The cluster has no problems."),
             (_, TransitionState::Starting) => (Tone::Notable, "The cluster is starting, and doesn't know its state yet."),
             (_, TransitionState::Stopping) => (Tone::Notable, "The daemon is shutting down."),
@@ -107,7 +177,7 @@ impl StatusReport {
     }
 
     /// Formats the problems and notes as text, with an empty line at the end.
-    pub(super) fn problems(&self, palette: Palette) -> String {
+    pub(crate) fn problems(&self, palette: Palette) -> String {
         let Some(health) = &self.health else { return String::new() };
         let notes: String = self.verdict.notes().map(|note| format!("  * {note}\n")).collect();
         let problems = self.verdict.distinct_problems();

@@ -6,10 +6,9 @@ mod compat;
 mod configure;
 pub(super) mod crm_mon;
 mod events;
-pub(super) mod evidence;
 mod fail_counts;
 mod fence;
-mod health;
+pub(super) mod health;
 mod interruption;
 mod moves;
 pub(crate) mod nagios;
@@ -18,7 +17,7 @@ pub(super) mod node_removal;
 pub(super) mod other_inputs;
 mod overview;
 pub(super) mod pair;
-mod palette;
+pub(super) mod palette;
 mod plan;
 mod preview;
 pub(super) mod remote_addition;
@@ -113,7 +112,7 @@ pub(super) fn run(command: &LiveCommand, socket: &SocketArg) -> Result<u8, Comma
     };
     let daemon = Daemon::of(common, socket);
     match command {
-        LiveCommand::Status(args) if args.nagios => return Ok(nagios::check(&daemon)),
+        LiveCommand::Status(args) if args.nagios => return Ok(nagios::check(args.report(&daemon))),
         LiveCommand::Status(args) => args.run(&daemon),
         LiveCommand::Node(args) => args.run(&daemon),
         LiveCommand::Resource(args) => args.run(&daemon),

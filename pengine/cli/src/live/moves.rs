@@ -125,7 +125,7 @@ impl MoveArgs {
         let original =
             original_of(&present, Vec::new()).filter(|_| (read.admin_epoch, read.epoch) == (version.admin_epoch, version.epoch));
         let edit = Change::Cib(CibChange::Replace { xml: moved.to_xml(), base: Some(version) });
-        let first = Submission::from(wish.command()).by_constraints(edit.clone()).made_from(original);
+        let first = Submission::from(wish.command()).by_constraints(edit.clone()).made_from(original).for_a_moment();
         let clear = removal_of_new_moves(&present, &moved);
         refuse_return(daemon, args, &first, [edit, clear.clone()])?;
         if args.is_dry_run() {

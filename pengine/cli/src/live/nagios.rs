@@ -1,11 +1,11 @@
 //! `pengine status --nagios`: the state of the cluster as a check for Nagios, Icinga and their relatives.
 
 use pengine::base_name;
+use pengine::outcome::Tense;
 use pengine_controller::verdict::Issue;
 
 use super::super::output::print_stdout;
 use super::super::{CommandError, status};
-use super::Daemon;
 use super::health::StatusReport;
 use super::palette::Tone;
 
@@ -30,8 +30,7 @@ impl State {
 }
 
 /// Prints one line, and returns the exit status. An error is a result too, because Nagios reads only the standard output.
-pub(super) fn check(daemon: &Daemon) -> u8 {
-    let report = daemon.connect_with_timeout().and_then(|mut client| StatusReport::ask(daemon, &mut client));
+pub(super) fn check(report: Result<StatusReport, CommandError>) -> u8 {
     match report {
         Ok(report) => print(state_of(&report), &summary(&report), &performance_data(&report)),
         // The daemon is the service that is checked. Other errors are those of the check itself.
@@ -61,17 +60,18 @@ fn state_of(report: &StatusReport) -> State {
     }
 }
 
-/// The problem that explains the most urgent critical issue, or else the first one.
+/// What is down, and the problem that explains the most urgent critical issue, or else the first one.
 fn summary(report: &StatusReport) -> String {
     let verdict = &report.verdict;
     let critical = verdict.issues().iter().find(|issue| issue.is_critical());
     let explains = |problem: &&Issue| critical.is_some_and(|issue| base_name(issue.subject()) == base_name(problem.subject()));
     let first = verdict.problems().find(explains).or_else(|| verdict.problems().next());
-    match (first, verdict.problems().count()) {
-        (None, _) => report.headline().1,
+    let problem = match (first, verdict.problems().count()) {
+        (None, _) => return report.headline().1,
         (Some(problem), 1) => problem.to_string(),
         (Some(problem), count) => format!("{problem} (and {} more)", count - 1),
-    }
+    };
+    [report.outage.sentences(Tense::Present), vec![problem]].concat().join(" ")
 }
 
 fn performance_data(report: &StatusReport) -> String {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::ElementRef;
+use pengine::outcome::Groups;
 use pengine::record::{ConfiguredRemote, configured_remotes};
 use pengine::report::document::Role;
 use pengine::wanted::{ConfigurationView, Wanted};
@@ -17,6 +18,7 @@ use super::table::{Cell, plain, table};
 /// What the tables take from the configuration.
 #[derive(Debug, Default)]
 pub(super) struct Outline {
+    pub(super) groups: Groups,
     remotes: Vec<ConfiguredRemote>,
     /// The outermost group, clone or bundle of each primitive that is in one.
     parents: BTreeMap<String, String>,
@@ -32,6 +34,7 @@ impl Outline {
         let tops = cib.section("resources").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id);
         let members = tops.flat_map(|top| view.all_primitives_of(top).map(move |member| (member.clone(), top.to_owned())));
         Self {
+            groups: Groups::of(cib),
             remotes: configured_remotes(cib.root()),
             parents: members.filter(|(member, top)| member != top).collect(),
             disabled: view.primitives().keys().filter(|id| view.is_told_to_stop(id)).cloned().collect(),

@@ -4,7 +4,7 @@ use crate::output::wants_colour;
 
 /// How important a text is. Each tone has a colour.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Tone {
+pub(crate) enum Tone {
     Plain,
     /// The usual state.
     Good,
@@ -16,18 +16,18 @@ pub(super) enum Tone {
 
 /// Whether to use colours.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Palette {
-    pub(super) coloured: bool,
+pub(crate) struct Palette {
+    pub(crate) coloured: bool,
 }
 
 impl Palette {
     /// Returns the palette for standard output.
-    pub(super) fn of_process() -> Self {
+    pub(crate) fn of_process() -> Self {
         Self { coloured: wants_colour() }
     }
 
     /// Adds the colour of a tone to a text.
-    pub(super) fn paint(self, tone: Tone, text: &str) -> String {
+    pub(crate) fn paint(self, tone: Tone, text: &str) -> String {
         let code = match tone {
             Tone::Good => "32",
             Tone::Notable => "33",

@@ -1,10 +1,9 @@
 //! The result of a dry run as text, with the answer first.
 
-use std::collections::BTreeSet;
-
-use pengine_control::{Forecast, ProblemKind, Step, StepKind};
-use pengine_controller::forecast::{connection_text, details_text, miss_heading};
-use pengine_controller::verdict::short_list;
+use pengine::outcome::Tense;
+use pengine::report::fold_long_lines;
+use pengine_control::{Forecast, Step};
+use pengine_controller::forecast::{details_text, effect_text, miss_heading, outcome_of};
 
 use super::palette::{Palette, Tone};
 use super::table::{plain, table};
@@ -18,45 +17,26 @@ pub(super) fn text(palette: Palette, forecast: &Forecast) -> String {
     let rows: Vec<_> = forecast.summary.iter().map(row).collect();
     let steps =
         if rows.is_empty() { String::new() } else { format!("\n{}", table(palette, ["ACTION", "RESOURCE", "NODE"], &rows)) };
-    let (tone, mut answer) = answer(forecast);
-    answer.extend(connection_text(forecast).map(|text| format!("\n{text}.")));
+    let (tone, answer) = answer(forecast);
     let refusal = forecast.refusal.as_ref().map_or_else(String::new, |refusal| {
         format!("{}\n\nWith --force:\n", palette.paint(Tone::Bad, &format!("The change would be rejected:\n  * {refusal}")))
     });
-    format!("{refusal}{}\n{steps}{}", palette.paint(tone, &answer), details_text(forecast))
+    fold_long_lines(&format!("{refusal}{}\n{steps}{}", palette.paint(tone, &answer), details_text(forecast)))
 }
 
 fn answer(forecast: &Forecast) -> (Tone, String) {
-    let Some(miss) = &forecast.miss else { return effects(forecast) };
-    let text = format!("{}:\n  * {miss}", miss_heading(forecast));
-    match effects(forecast) {
-        (Tone::Notable, effects) => (Tone::Bad, format!("{text}\n{effects}")),
-        _ => (Tone::Bad, text),
+    let outcome = outcome_of(forecast);
+    let interrupts = forecast.summary.iter().any(|step| step.action.interrupts());
+    let mut lines = vec![effect_text(forecast)];
+    if !interrupts && !forecast.summary.is_empty() && !outcome.is_alarming() {
+        lines.push("The cluster would interrupt no resource.".to_owned());
     }
-}
-
-fn effects(forecast: &Forecast) -> (Tone, String) {
-    let fenced = forecast.summary.iter().filter(|step| step.action == StepKind::Fence).map(|step| step.node.as_str());
-    // What an awaited connection interrupts has a sentence of its own. What a fencing interrupts is listed here.
-    let is_told = |step: &&Step| forecast.awaited_remotes.is_empty() || forecast.own_steps().any(|own| own == *step);
-    let interrupted = forecast
-        .summary
-        .iter()
-        .filter(is_told)
-        .filter(|step| step.action.interrupts())
-        .filter_map(|step| step.resource.as_deref());
-    let listed = |names: BTreeSet<&str>| (!names.is_empty()).then(|| short_list(names.into_iter()));
-    match (listed(fenced.collect()), listed(interrupted.collect())) {
-        _ if forecast.summary.is_empty() => (Tone::Plain, "Nothing starts, stops or moves.".to_owned()),
-        (None, None) if !forecast.unrelated.is_empty() => (Tone::Plain, "This change would interrupt no resource.".to_owned()),
-        (None, None) => (Tone::Good, "The cluster would interrupt no resource.".to_owned()),
-        (None, Some(resources)) => (Tone::Notable, format!("The cluster would interrupt these resources: {resources}.")),
-        (Some(nodes), others) => {
-            let others =
-                others.map_or_else(String::new, |resources| format!(" It would also interrupt these resources: {resources}."));
-            let loses_quorum = forecast.problems.iter().any(|problem| problem.kind == ProblemKind::NoQuorum);
-            let quorum = if loses_quorum { " It would then have no quorum." } else { "" };
-            (Tone::Notable, format!("The cluster would fence {nodes}, which kills whatever runs there.{quorum}{others}"))
-        }
-    }
+    lines.extend(outcome.override_sentences(Tense::Future));
+    lines.extend(forecast.miss.iter().map(|miss| format!("{}:\n  * {miss}", miss_heading(forecast))));
+    let tone = match (forecast.miss.is_some() || outcome.is_alarming(), interrupts || !outcome.ended.is_empty()) {
+        (true, _) => Tone::Bad,
+        (false, true) => Tone::Notable,
+        (false, false) => Tone::Plain,
+    };
+    (tone, lines.join("\n"))
 }

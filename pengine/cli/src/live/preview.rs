@@ -2,20 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use pengine::careful::{Policy, decide};
+use pengine::audit::Premises;
 use pengine::check::{self, Finding};
 use pengine::cib::{ElementId, ElementRef};
+use pengine::outcome::{EffectKind, Situation};
 use pengine::record::configured_remotes;
+use pengine::search::Events;
 use pengine::{Cib, Settings, Severity, Snapshot};
 use pengine_control::{
-    Change, ClientError, Forecast, NodeChange, Original, ProblemKind, Refusal, Reply, Request, RequestOptions, ResourceChange,
-    StepKind, exit_status,
+    Change, ClientError, Forecast, NodeChange, Original, Refusal, Reply, Request, RequestOptions, ResourceChange, exit_status,
 };
+use pengine_controller::forecast::outcome_of;
 use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
 
 use super::super::check::{place, print_finding};
 use super::super::output::{print_note, print_warning};
-use super::super::{CommandError, real_now};
+use super::super::{CommandError, directories, real_now};
 use super::{Daemon, unexpected_reply};
 
 /// The maximum number of findings to show: a change may cause thousands.
@@ -63,8 +65,10 @@ impl Preview {
     }
 
     /// Calls [`check_agents`] for the change.
-    pub(super) fn check_agents(&self, is_forced: bool) -> Result<(), CommandError> {
-        self.documents().map_or(Ok(()), |(before, after)| check_agents(before.root(), after.root(), is_forced, true))
+    pub(super) fn check_agents(&self, daemon: &Daemon, is_forced: bool) -> Result<(), CommandError> {
+        self.documents().map_or(Ok(()), |(before, after)| {
+            check_agents(&directories::agents(&daemon.socket), before.root(), after.root(), is_forced, true)
+        })
     }
 
     /// The nodes that must be fenced only because of the change.
@@ -103,19 +107,23 @@ impl Preview {
     /// Whether the change leaves a resource without any node to run on. Only for an older daemon does the command decide that itself.
     fn strands(&self, resource: &str, forecast: Option<&Forecast>) -> bool {
         let Some((before, after)) = self.documents() else { return false };
-        let Some(forecast) = forecast else {
+        let outcome = forecast.filter(|forecast| forecast.outcome.is_some()).map(outcome_of).or_else(|| {
             let settings = Settings { now: real_now(), ..Settings::default() };
-            let has_node = |cib: &Cib| !decide(cib, &settings, Policy::of(&before)).nodes_of(resource).is_empty();
-            return has_node(&before) && !has_node(&after);
-        };
+            let situation = Situation::recorded(before.clone(), settings, Premises::default());
+            Some(
+                situation
+                    .predict_after(&situation.with_configuration_of(&after), &Events::default())
+                    .ok()?
+                    .outcome
+                    .without_old_outages(),
+            )
+        });
         let elements = before.resources().into_iter().flat_map(ElementRef::descendants);
         let parts = elements.filter(|element| element.id() == Some(resource)).flat_map(ElementRef::descendants);
         let parts: BTreeSet<&str> = parts.filter_map(ElementRef::id).collect();
-        forecast.problems.iter().any(|problem| problem.kind == ProblemKind::StoppedResource && parts.contains(&*problem.subject))
-            && forecast
-                .summary
-                .iter()
-                .any(|step| step.action == StepKind::Stop && step.resource.as_deref().is_some_and(|id| parts.contains(id)))
+        outcome.is_some_and(|outcome| {
+            !outcome.is_blocked() && !outcome.resources(|kind| kind == EffectKind::Down).is_disjoint(&parts)
+        })
     }
 
     /// Returns the findings of `pengine check` that only the changed configuration has. Typos are errors among them.
@@ -189,12 +197,13 @@ pub(super) fn check_edit(
 /// agent. An agent that is missing here may be on the machines of the cluster, so a new resource gets only a warning. A file
 /// is often written on another machine, and gets none.
 pub(super) fn check_agents(
+    catalog: &AgentCatalog,
     before: ElementRef<'_>,
     after: ElementRef<'_>,
     is_forced: bool,
     is_for_cluster: bool,
 ) -> Result<(), CommandError> {
-    let remarks = AgentCatalog::new().remarks(before, after);
+    let remarks = catalog.remarks(before, after);
     if let Some(Remark { text, .. }) = remarks.iter().find(|remark| remark.refuses_change() && !is_forced) {
         let reason = format_args!("{text}\nNothing was changed. --force makes the change anyway");
         return Err(CommandError::new(exit_status::FAILED, reason));

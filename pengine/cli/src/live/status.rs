@@ -1,9 +1,13 @@
 //! `pengine status`: shows the state of the cluster, once or continuously.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::Args;
+use pengine::outcome::Tense;
+use pengine::report::fold_long_lines;
 use pengine_control::{Failure as FailedOperation, TransitionState, TransitionStatus};
+use pengine_controller::verdict::is_degraded;
 
 use super::super::output::print_warning;
 use super::super::{CommandError, handover_gate};
@@ -11,11 +15,15 @@ use super::events::counted;
 use super::health::StatusReport;
 use super::palette::{Palette, Tone};
 use super::{CommonArgs, Daemon, format_time, watch};
+use crate::input::Source;
+use crate::situation::Situation;
 
 const EXAMPLES: &str = "\
 Examples:
   What runs where, and what has failed?
     pengine status
+  The same for a saved CIB or a support bundle:
+    pengine status cib.xml
   Update the view whenever something happens:
     pengine status --watch
   Print JSON for a program:
@@ -27,6 +35,9 @@ Examples:
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(in super::super) struct StatusArgs {
+    /// A CIB, a configuration or a support bundle; `-` is standard input [default: the running cluster]
+    #[arg(value_name = "FILE", conflicts_with = "watch")]
+    file: Option<PathBuf>,
     #[command(flatten)]
     pub(super) common: CommonArgs,
     /// Update the view whenever something happens
@@ -46,8 +57,14 @@ impl StatusArgs {
         if self.watch {
             return watch::watch(daemon);
         }
-        let report = StatusReport::ask(daemon, &mut daemon.connect_with_timeout()?)?;
+        let report = self.report(daemon)?;
         daemon.show(|palette| text(palette, &report), &report)
+    }
+
+    pub(super) fn report(&self, daemon: &Daemon) -> Result<StatusReport, CommandError> {
+        let Some(file) = &self.file else { return StatusReport::ask(daemon, &mut daemon.connect_with_timeout()?) };
+        let situation = Situation::read(Source::of(file), None)?;
+        StatusReport::of(&situation, &situation.prediction()?.outcome)
     }
 }
 
@@ -66,13 +83,16 @@ pub(super) fn text(palette: Palette, report: &StatusReport) -> String {
         }
     }
     text.push('\n');
-    if report.is_local_copy() {
+    if let Some((_, plan)) = &report.saved {
+        text += &format!("What happens next: {}\n", plan.to_text(Tense::Future));
+    } else if report.is_local_copy() {
         text += "Only the coordinator (DC) knows which actions are in progress\n";
     } else {
         text += &transition(palette, &status.transition, report.is_healthy());
     }
     let quorum = palette.paint(quorum.0, quorum.1);
-    text + &format!("Cluster as {} sees it, {quorum}, CIB version {}\n", status.local_node, status.version)
+    let view = report.saved.as_ref().map_or_else(|| format!("{} sees", status.local_node), |(file, _)| format!("{file} shows"));
+    fold_long_lines(&format!("{text}Cluster as {view} it, {quorum}, CIB version {}\n", status.version))
 }
 
 /// Formats a failed operation as text.
@@ -81,13 +101,14 @@ pub(super) fn failed_operation(failure: &FailedOperation) -> String {
     let seconds = Duration::from_millis(*interval_ms).as_secs_f64();
     let every = if *interval_ms > 0 { format!(" (every {seconds} s)") } else { String::new() };
     let reason = if reason.is_empty() { String::new() } else { format!(": {reason}") };
-    if *count == Some(0) {
+    if *count == Some(0) && is_degraded(*exit_status) {
         return format!(
             "{operation} of {resource}{every} on {node} has returned '{exit_text}' ({exit_status}) since {}{reason}",
             format_time(*at)
         );
     }
     let count = match count {
+        Some(0) => "at".to_owned(),
         Some(1) => "once, at".to_owned(),
         Some(count) => format!("{count} times, last at"),
         None => "(fail count INFINITY) at".to_owned(),

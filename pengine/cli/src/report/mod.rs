@@ -5,29 +5,27 @@ mod page;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use pengine::audit::{self, Audit, Premises};
+use pengine::audit::{self, Audit};
 use pengine::careful::{Policy, decide};
-use pengine::check::{check_language, check_parsed};
+use pengine::check::{check, check_language};
 use pengine::crm_language::is_language;
 use pengine::explain::ScoreSheet;
 use pengine::interruption::interruptions;
-use pengine::record::{FAILED_FENCING, nodes_with_attribute};
 use pengine::report::fencing_caveats;
 use pengine::report::web::{
     failures_section, findings_section, plan_section, scores_section, summary_with_problems, transition_section,
 };
-use pengine::simulate::{EffectiveTime, SessionOptions, simulate_report};
-use pengine::wanted::Circumstances;
-use pengine::{Cib, Rebalancing, Settings, is_of_pengined};
+use pengine::simulate::{SessionOptions, simulate_report};
+use pengine::{Cib, Rebalancing, Settings};
 use pengine_controller::verdict::{Issue, IssueKind, Verdict, short_list};
 
 use super::answer;
-use super::audit::with_votes_of_report;
-use super::input::{InputArgs, Source};
+use super::input::InputArgs;
 use super::output::NewFile;
 use super::pasted::{is_lone_configuration, whole_cib};
+use super::situation::Situation;
 use super::socket::SocketArg;
-use super::{CommandError, language_errors, parallel, real_now, status};
+use super::{CommandError, language_errors, parallel, status};
 use page::Page;
 
 const EXAMPLES: &str = "\
@@ -63,9 +61,9 @@ pub struct ReportArgs {
 pub(super) fn run(args: &ReportArgs, socket: &SocketArg) -> Result<u8, CommandError> {
     let source = args.input.source(socket);
     let text = source.read_text_or_bundle()?;
-    let cib = source.parse(&text)?;
+    let situation = Situation::of_text(source.clone(), &text, args.set_datetime.as_deref())?;
     let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };
-    let page = page(&source, &text, cib, args)?.to_html();
+    let page = page(&situation, &text, args)?.to_html();
     let path = &args.output;
     if path == Path::new("-") {
         answer::write(page)?;
@@ -82,21 +80,19 @@ pub(super) fn run(args: &ReportArgs, socket: &SocketArg) -> Result<u8, CommandEr
 }
 
 /// Schedules and simulates a CIB, and makes the page.
-fn page(source: &Source, text: &str, mut cib: Cib, args: &ReportArgs) -> Result<Page, CommandError> {
+fn page(situation: &Situation, text: &str, args: &ReportArgs) -> Result<Page, CommandError> {
     let datetime = args.set_datetime.as_deref();
     let internal_error = |error: &dyn std::fmt::Display| CommandError::new(status::SOFTWARE, error);
-    cib.note_given_time(datetime);
-    let now = EffectiveTime::of(&cib, datetime, real_now()).now;
-    let sanitized = source.may_be_sanitized();
-    let plain = Settings { now, sanitized, ..Settings::default() };
+    let (source, mut cib, plain) = (&situation.source, situation.cluster.cib.clone(), &situation.cluster.settings);
+    let Settings { now, sanitized, .. } = *plain;
     let settings = Settings { keep_causes: true, ..plain.clone() };
-    let audit = (!args.no_audit).then(|| audited(source, &cib, &plain)).transpose()?;
+    let audit = (!args.no_audit).then(|| audited(situation)).transpose()?;
     Policy::name_in(&mut cib);
     let sheets: Vec<ScoreSheet> = decide(&cib, &settings, Policy::named_in(&cib)).score_sheets().collect();
     let findings = if is_language(text) {
         check_language(text, now).map_err(|errors| language_errors::report(text, &source.name(), &errors))?
     } else {
-        check_parsed(text, &cib, now).map_err(|error| internal_error(&error))?
+        check(text, now).map_err(|error| internal_error(&error))?
     };
     let input = cib.clone();
     let options = SessionOptions {
@@ -116,8 +112,13 @@ fn page(source: &Source, text: &str, mut cib: Cib, args: &ReportArgs) -> Result<
         cluster: input.cluster_name().map(str::to_owned),
         source: source.name(),
         time: input.zone_or_utc().format(now, "%F %T %Z"),
-        summary: summary_with_problems(&report, &findings, &problems_of_resources(&input, &settings)),
-        rebalancing: Rebalancing::of(&input, &plain),
+        summary: summary_with_problems(
+            &situation.prediction()?.outcome,
+            &report,
+            &findings,
+            &problems_of_resources(&input, &settings),
+        ),
+        rebalancing: Rebalancing::of(&input, plain),
         failures: failures_section(&report),
         audit,
         findings: findings_section(text, &findings),
@@ -128,8 +129,8 @@ fn page(source: &Source, text: &str, mut cib: Cib, args: &ReportArgs) -> Result<
 }
 
 /// Tries each single failure. A cluster that can't be audited still gets its report, so the inner error is for the page.
-fn audited(source: &Source, cib: &Cib, settings: &Settings) -> Result<Result<audit::Verdict, String>, CommandError> {
-    let audit = match Audit::begin_with(cib, settings, &with_votes_of_report(Premises::default(), false, source)) {
+fn audited(situation: &Situation) -> Result<Result<audit::Verdict, String>, CommandError> {
+    let audit = match Audit::begin_with(situation.as_given(), &situation.cluster.settings, &situation.cluster.premises) {
         Ok(audit) => audit,
         Err(error) => return Ok(Err(error.to_string())),
     };
@@ -140,10 +141,16 @@ fn audited(source: &Source, cib: &Cib, settings: &Settings) -> Result<Result<aud
 /// The first problems of resources, as `status` names them. Failures and nodes have sections of their own.
 fn problems_of_resources(cib: &Cib, settings: &Settings) -> Vec<String> {
     const SHOWN: usize = 10;
-    let fencing_fails = !nodes_with_attribute(cib, FAILED_FENCING).is_empty();
-    let verdict =
-        Verdict::of(cib, settings, Circumstances { is_careful: is_of_pengined(cib), fencing_fails, ..Circumstances::default() });
-    let problems = verdict.problems().filter(|issue| matches!(issue.what, IssueKind::Unmet(_) | IssueKind::Duplicate(_)));
+    let (_, verdict) = Verdict::with_status(cib, settings);
+    let problems = verdict.problems().filter(|issue| {
+        matches!(
+            issue.what,
+            IssueKind::Unmet(_)
+                | IssueKind::Duplicate(_)
+                | IssueKind::Unfenceable { .. }
+                | IssueKind::DisabledFenceDevices { .. }
+        )
+    });
     let groups = Issue::grouped(problems);
     let (shown, others) = groups.split_at(groups.len().min(SHOWN));
     let line = |alike: &Vec<&Issue>| match &alike[1..] {

@@ -194,8 +194,8 @@ impl Core {
     /// What is wrong with the cluster now.
     #[doc(hidden)]
     #[must_use]
-    pub fn survey(&self) -> Survey {
-        self.overview().survey()
+    pub fn survey(&self, evidence: &[pengine_control::Evidence]) -> Survey {
+        self.overview().survey(evidence)
     }
 
     /// Restores the tickets of an earlier run.

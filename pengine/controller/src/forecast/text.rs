@@ -2,25 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use pengine::outcome::{EffectKind, Outcome, Tense};
 use pengine::record::is_instance;
 use pengine::report::document::Role;
 use pengine_control::{ClusterStatus, Forecast, Problem, ProblemKind, Step, StepKind};
 
+use super::outcome_of;
 use crate::verdict::{REPAIR_GUIDE, short_list};
 
 /// How many actions the text lists in their order. The summary has all.
 const LISTED: usize = 60;
-/// How many effects fit into one line.
-const IN_A_LINE: usize = 5;
-
-/// When effects are told.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Tense {
-    Before,
-    After,
-    /// After a cleanup, whose probes may have found a resource stopped already.
-    AfterProbes,
-}
 
 /// A forecast as the socket carries it. Its summary has the form that `pengine simulate` uses.
 #[must_use]
@@ -140,13 +131,14 @@ pub fn kill_warnings(forecast: &Forecast) -> impl Iterator<Item = String> {
 /// What a change sets off, in one line.
 #[must_use]
 pub fn effect_text(forecast: &Forecast) -> String {
-    let connections = connection_text(forecast).map_or_else(String::new, |text| format!(". {text}"));
-    if forecast.summary.iter().any(|step| step.action == StepKind::Fence) {
-        format!("If the fencing succeeds: {}{connections}", line_of(forecast, forecast.summary.iter().collect(), Tense::Before))
+    let connections = connection_text(forecast).map_or_else(String::new, |text| format!(" {text}."));
+    let outcome = outcome_of(forecast);
+    if !outcome.fenced.is_empty() {
+        format!("If the fencing succeeds: {}{connections}", own_text(forecast, outcome, Tense::Future))
     } else if forecast.own_steps().next().is_none() && !forecast.summary.is_empty() {
-        format!("This change starts, stops and moves nothing{connections}")
+        format!("This change starts, stops and moves nothing.{connections}")
     } else {
-        line_of(forecast, forecast.own_steps().collect(), Tense::Before) + &connections
+        own_text(forecast, outcome.about(|id| forecast.unrelated.iter().all(|other| other != id)), Tense::Future) + &connections
     }
 }
 
@@ -163,22 +155,31 @@ pub fn connection_text(forecast: &Forecast) -> Option<String> {
 
 /// The same for a cluster that has come to rest. Agents may have chosen another primary, or a fencing may have failed.
 #[must_use]
-pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus, is_cleanup: bool) -> String {
-    const OTHERWISE: &str = "result differs from the plan; 'pengine status' shows where the resources run now";
-    let tense = if is_cleanup { Tense::AfterProbes } else { Tense::After };
-    // The status can't show a restart or a reload. They are only believed if all else has come true.
-    let is_as_planned = forecast.summary.iter().all(|step| has_come_true(step, after));
-    let is_visible = |step: &Step| !matches!(step.action, StepKind::Restart | StepKind::Reload);
-    match forecast.summary.iter().partition::<Vec<_>, _>(|step| is_as_planned || (is_visible(step) && has_come_true(step, after)))
-    {
-        // A probe or a monitor may have found something else than the forecast took for granted.
-        _ if forecast.summary.is_empty() && !forecast.assumptions.is_empty() => {
-            "No start, stop or move was expected; 'pengine status' shows the present state".to_owned()
-        }
-        (true_steps, others) if others.is_empty() => line_of(forecast, true_steps, tense),
-        (true_steps, _) if true_steps.is_empty() => format!("The {OTHERWISE}"),
-        (true_steps, _) => format!("{}; otherwise the {OTHERWISE}", line_of(forecast, true_steps, tense)),
+pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
+    const OTHERWISE: &str = "result differs from the plan; 'pengine status' shows where the resources run now.";
+    // A probe or a monitor may have found something else than the forecast took for granted.
+    if forecast.summary.is_empty() && !forecast.assumptions.is_empty() {
+        return "No start, stop or move was expected; 'pengine status' shows the present state.".to_owned();
     }
+    let mut outcome = outcome_of(forecast);
+    let missed: Vec<&Step> = forecast.summary.iter().filter(|step| !has_come_true(step, after)).collect();
+    if missed.is_empty() {
+        return own_text(forecast, outcome, Tense::Present);
+    }
+    // The status can't show a restart or a reload. They are only believed if all else has come true.
+    outcome.effects.retain(|effect| {
+        let refutes = |step: &&Step| {
+            step.resource.as_ref().is_some_and(|id| effect.resources.contains(id))
+                && (effect.kind.changes_primary() || !matches!(step.action, StepKind::Promote | StepKind::Demote))
+        };
+        !effect.kind.is_outage()
+            && !matches!(effect.kind, EffectKind::Restart | EffectKind::Reload)
+            && !missed.iter().any(refutes)
+    });
+    if outcome.effects.is_empty() {
+        return format!("The {OTHERWISE}");
+    }
+    format!("{} Otherwise the {OTHERWISE}", Outcome { effects: outcome.effects, ..Outcome::default() }.to_text(Tense::Present))
 }
 
 fn has_come_true(step: &Step, after: &ClusterStatus) -> bool {
@@ -198,43 +199,14 @@ fn has_come_true(step: &Step, after: &ClusterStatus) -> bool {
     }
 }
 
-fn line_of(forecast: &Forecast, mut steps: Vec<&Step>, tense: Tense) -> String {
-    let planned = steps.len();
-    steps.retain(|step| step.resource.as_ref().is_none_or(|id| !forecast.under_way.contains(id)));
-    if steps.is_empty() && planned > 0 {
-        return "This change adds nothing to the actions that were already under way".to_owned();
+/// The outcome without what the cluster was already working on.
+fn own_text(forecast: &Forecast, outcome: Outcome, tense: Tense) -> String {
+    let has_effects = !outcome.effects.is_empty();
+    let own = outcome.about(|id| forecast.under_way.iter().all(|other| other != id));
+    if has_effects && own.effects.is_empty() {
+        return "This change adds nothing to the actions that were already under way.".to_owned();
     }
-    let homeless = forecast.problems.iter().filter(|problem| problem.kind == ProblemKind::StoppedResource);
-    let homeless: BTreeSet<&str> = homeless.map(|problem| problem.subject.as_str()).collect();
-    let is_stranded =
-        |step: &Step| step.action == StepKind::Stop && step.resource.as_deref().is_some_and(|id| homeless.contains(id));
-    // The line may be cut, so downtime comes first.
-    steps.sort_by_key(|step| (!is_stranded(step), !step.action.interrupts()));
-    let mut effects: Vec<String> = steps.iter().take(IN_A_LINE).map(|step| effect(step, is_stranded(step), tense)).collect();
-    effects.extend((steps.len() > IN_A_LINE).then(|| format!("and {} more", steps.len() - IN_A_LINE)));
-    if effects.is_empty() { "Nothing starts, stops or moves".to_owned() } else { effects.join("; ") }
-}
-
-fn effect(step: &Step, is_stranded: bool, tense: Tense) -> String {
-    let (resource, node) = (step.resource.as_deref().unwrap_or_default(), &step.node);
-    let target = step.target.as_deref().unwrap_or_default();
-    match step.action {
-        StepKind::Stop if is_stranded => format!("{resource} stops on {node}, and can run nowhere"),
-        StepKind::Stop if tense == Tense::AfterProbes => format!("{resource} is stopped on {node}"),
-        StepKind::Stop => format!("{resource} stops on {node}"),
-        // A probe may have found it running.
-        StepKind::Start if tense != Tense::Before => format!("{resource} now runs on {node}"),
-        StepKind::Start => format!("{resource} starts on {node}"),
-        StepKind::Restart => format!("{resource} restarts on {node}"),
-        StepKind::Reload => format!("{resource} reloads on {node}"),
-        StepKind::Promote => format!("{resource} is promoted on {node}"),
-        StepKind::Demote => format!("{resource} is demoted on {node}"),
-        StepKind::Move => format!("{resource} moves from {node} to {target}"),
-        StepKind::Migrate => format!("{resource} migrates from {node} to {target}"),
-        StepKind::Fence => format!("{node} is fenced"),
-        StepKind::Unfence => format!("{node} is unfenced"),
-        _ => step.to_string(),
-    }
+    own.to_text(tense)
 }
 
 #[cfg(test)]
@@ -247,11 +219,11 @@ mod tests {
     fn a_move_to_an_unconnected_remote_node_has_its_condition() {
         let steps = [Step::new(StepKind::Stop, Some("worker"), "n1"), Step::new(StepKind::Start, Some("worker"), "far")];
         let mut forecast = Forecast::new(steps.into(), Vec::new(), Vec::new());
-        assert_eq!(effect_text(&forecast), "worker moves from n1 to far");
+        assert_eq!(effect_text(&forecast), "worker moves from n1 to far.");
         forecast.awaited_remotes.push("far".to_owned());
         assert_eq!(
             effect_text(&forecast),
-            "worker moves from n1 to far. The actions that need far take place only if the cluster can connect to far"
+            "worker moves from n1 to far. The actions that need far take place only if the cluster can connect to far."
         );
         forecast.unrelated.push("worker".to_owned());
         assert!(effect_text(&forecast).starts_with("This change starts, stops and moves nothing. The actions that need far"));
@@ -262,7 +234,7 @@ mod tests {
         let steps = ["web", "mail"].map(|id| Step::new(StepKind::Start, Some(id), "n1"));
         let mut forecast = Forecast::new(steps.into(), Vec::new(), Vec::new());
         forecast.under_way.push("web".to_owned());
-        assert_eq!(effect_text(&forecast), "mail starts on n1");
+        assert_eq!(effect_text(&forecast), "mail starts on n1.");
         forecast.under_way.push("mail".to_owned());
         assert!(effect_text(&forecast).starts_with("This change adds nothing"));
     }
@@ -282,9 +254,9 @@ mod tests {
                 failed: false,
                 blocked: false,
             };
-            outcome_text(&forecast, &ClusterStatus { resources: vec![db], ..ClusterStatus::default() }, false)
+            outcome_text(&forecast, &ClusterStatus { resources: vec![db], ..ClusterStatus::default() })
         };
-        assert_eq!(text(Role::Promoted), "db now runs on n1; db is promoted on n1");
-        assert!(text(Role::Unpromoted).starts_with("db now runs on n1; otherwise the result differs from the plan"));
+        assert_eq!(text(Role::Promoted), "db is promoted on n1. db now runs on n1.");
+        assert!(text(Role::Unpromoted).starts_with("db now runs on n1. Otherwise the result differs from the plan"));
     }
 }

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use pengine::explain::{Diagnosis, Explanation, Tool};
+use pengine::outcome::{Prediction, Situation};
 use pengine::report::document::Role as EngineRole;
 use pengine::search::{self, Act, Aim, Course, Events, Expectations, Future, WhyNot};
 use pengine::simulate::{Injections, SimulateError};
@@ -86,6 +87,32 @@ impl Question {
         self
     }
 
+    /// Replaces all events, and what is known beyond the CIB.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_events(self, events: Events) -> Self {
+        Self { events, ..self }
+    }
+
+    /// What the events come to, whatever is expected.
+    ///
+    /// # Errors
+    ///
+    /// If an event has a mistake.
+    #[doc(hidden)]
+    pub fn predict(&self, situation: &Situation) -> Result<Prediction, QuestionError> {
+        self.checked_names(&situation.cib)?;
+        Ok(situation.predict(&self.events)?)
+    }
+
+    fn checked_names(&self, cib: &Cib) -> Result<Names, QuestionError> {
+        let mut names = Names::default();
+        names.learn(cib);
+        names.learn_possible(cib);
+        names.nodes.extend(self.events.injections.node_up.iter().cloned());
+        self.check_events(&names).map(|()| names)
+    }
+
     /// Suggests commands of this program, instead of the one that fits the cluster.
     #[must_use]
     pub fn commands_for(self, tool: Tool) -> Self {
@@ -112,11 +139,7 @@ impl Question {
         settings: &Settings,
         mut progress: impl FnMut(usize, usize),
     ) -> Result<WhyNot, QuestionError> {
-        let mut expected = Expected { names: Names::default(), expectations: Vec::new() };
-        expected.names.learn(cib);
-        expected.names.learn_possible(cib);
-        expected.names.nodes.extend(self.events.injections.node_up.iter().cloned());
-        self.check_events(&expected.names)?;
+        let mut expected = Expected { names: self.checked_names(cib)?, expectations: Vec::new() };
         for text in &self.expectations {
             let wrong =
                 |objection: Objection| QuestionError::Expectation { expectation: text.clone(), problem: objection.message };
@@ -181,7 +204,7 @@ impl<'c> World<'c> {
                 if *role == EngineRole::Promoted { Outcome::Promoted } else { Outcome::Running },
             );
         }
-        diary.actions.extend(course.steps.iter().enumerate().map(|(at, step)| {
+        diary.actions.extend(course.steps.iter().filter(|step| step.act != Act::Reload).enumerate().map(|(at, step)| {
             let (verb, search::Step { subject, node, .. }) = (verb_of(step.act), step);
             Action {
                 verb,

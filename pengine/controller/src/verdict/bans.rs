@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::careful::{Policy, decide};
 use pengine::cib::edit::{Move, MoveKind, moves, remove_moves};
+use pengine::outcome::Override;
 use pengine::report::document::ClusterStatus;
 use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
 use pengine::{Cib, Settings, base_name};
@@ -62,4 +63,12 @@ pub(super) fn offer_clearing(cib: &Cib, settings: &Settings, issues: &mut [Issue
             issue.remedy = Some(Remedy::ClearBans { resource: resource.to_owned() });
         }
     }
+}
+
+/// A note for each move and ban.
+pub(super) fn leftovers(cib: &Cib, settings: &Settings) -> impl Iterator<Item = Issue> {
+    Override::moves(cib, settings.now).map(|found| {
+        let remedy = found.resource().map(|resource| Remedy::ClearBans { resource: resource.to_owned() });
+        Issue::note(IssueKind::LeftoverMove(found), remedy)
+    })
 }

@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::careful::{failed_promotions, remembers_failed_promotion};
 use pengine::cib::Score;
 use pengine::record::Entry;
 use pengine::report::document::{ClusterStatus, FailedAction, PrimitiveStatus, Role};
-use pengine::{Cib, base_name};
+use pengine::{Cib, Settings, base_name};
 use pengine_control::Failure;
 
 use super::{Aftermath, Issue, IssueKind, Remedy};
@@ -34,8 +35,8 @@ pub fn failures(status: &ClusterStatus) -> Vec<Failure> {
         let counted = counted(&resource, &action.node);
         let count = counted.filter(|count| !count.is_infinite()).and_then(|count| u64::try_from(count.value()).ok());
         Failure {
-            // None means INFINITY, so a degraded resource without a fail count gets 0.
-            count: if counted.is_none() && is_degraded(exit_status) { Some(0) } else { count },
+            // None means INFINITY, so a failure without a fail count, such as that of a probe, gets 0.
+            count: if counted.is_none() { Some(0) } else { count },
             resource,
             operation: action.operation.clone(),
             interval_ms: u64::from(action.interval_ms),
@@ -84,6 +85,25 @@ fn unlisted_bans(status: &ClusterStatus, listed: &BTreeMap<(String, String), Fai
         Issue::note(IssueKind::BannedByFailCount { resource: resource.to_owned(), node: node.to_owned() }, remedy)
     };
     bans.difference(&listed).map(note).collect()
+}
+
+/// The failed promotions that no other issue shows. They still keep a primary from moving to their nodes.
+pub(super) fn unlisted_promotions(cib: &Cib, settings: &Settings, known: &[Issue]) -> std::vec::IntoIter<Issue> {
+    let mut found = Vec::new();
+    for (resource, nodes) in remembers_failed_promotion(cib).then(|| failed_promotions(cib, settings)).into_iter().flatten() {
+        let is_listed = |node: &String| {
+            known.iter().filter(|issue| base_name(issue.subject()) == resource).any(|issue| match &issue.what {
+                IssueKind::Failed { failure, .. } => failure.node == *node,
+                IssueKind::PassedOver { nodes, .. } => nodes.contains(node),
+                _ => false,
+            })
+        };
+        for node in nodes.into_iter().filter(|node| !is_listed(node)) {
+            let remedy = Remedy::Cleanup { resource: resource.clone(), node: Some(node.clone()) };
+            found.push(Issue::problem(IssueKind::FailedPromotion { resource: resource.clone(), node }, remedy));
+        }
+    }
+    found.into_iter()
 }
 
 fn of_failure(failure: &Failure, instances: &[&PrimitiveStatus]) -> Issue {

@@ -1,6 +1,7 @@
 //! An issue of a cluster, as a value.
 
 use pengine::fencing::UselessWatchdogs;
+use pengine::outcome::Override;
 use pengine::wanted::{Duplicate, Shortfall, Wanted};
 use pengine_control::{FailedFencing, Failure, Problem, ProblemKind};
 use serde::{Deserialize, Serialize};
@@ -195,6 +196,17 @@ pub enum IssueKind {
     MissingTicket {
         resource: String,
     },
+    /// There are fence devices, but none that the other nodes can use against these.
+    Unfenceable {
+        nodes: Vec<String>,
+    },
+    /// A move or a ban has left its constraint.
+    LeftoverMove(Override),
+    /// Only an attribute remembers that a promotion has failed.
+    FailedPromotion {
+        resource: String,
+        node: String,
+    },
     /// A daemon of another version has reported it in its own words.
     Reported(Problem),
 }
@@ -291,7 +303,9 @@ impl Issue {
             | Kind::BannedByFailCount { resource, .. }
             | Kind::MayNeedRepair { resource, .. }
             | Kind::PassedOver { resource, .. }
+            | Kind::FailedPromotion { resource, .. }
             | Kind::MissingTicket { resource } => resource,
+            Kind::LeftoverMove(found) => found.resource().unwrap_or_default(),
             Kind::UncleanNode { node, .. }
             | Kind::FailedFencing { failure: FailedFencing { node, .. }, .. }
             | Kind::MissingNode { node, .. }
@@ -318,6 +332,7 @@ impl Issue {
             Kind::NoQuorum { .. }
             | Kind::NoFenceDevice { .. }
             | Kind::DisabledFenceDevices { .. }
+            | Kind::Unfenceable { .. }
             | Kind::UselessWatchdogs(_)
             | Kind::Probing
             | Kind::AllStopped

@@ -86,3 +86,9 @@ pub fn clues(source: &ClueSource, lines: Vec<String>) -> Vec<Clue> {
     ranks.sort_by_key(|&(_, at)| at);
     ranks.into_iter().map(|(_, at)| Clue::new(source.clone(), distinct[at].1.chars().take(LONGEST).collect())).collect()
 }
+
+/// The clue that most likely names the cause. The service's own words count more than those of its agent.
+pub(super) fn likely_cause(clues: &[Clue]) -> Option<&Clue> {
+    let causes = clues.iter().rev().filter(|clue| weight(&clue.text) > 1);
+    causes.max_by_key(|clue| (clue.source != ClueSource::Agent, weight(&clue.text)))
+}

@@ -11,19 +11,22 @@ mod issue;
 mod levels;
 pub mod lines;
 mod of_cib;
+mod outage;
 mod pauses;
 mod remedy;
 mod replicas;
+mod saved;
 mod set_aside;
 mod status;
 mod text;
 
 use std::collections::BTreeSet;
 
+use pengine::outcome::MissingVotes;
 use pengine::wanted::{Hindrance, Shortfall, Wanted};
 use serde::{Deserialize, Serialize};
 
-pub use evidence::{evidence_for, evidence_on};
+pub use evidence::{evidence_for, evidence_on, evidence_on_some};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub(crate) use of_cib::Reading;
@@ -41,6 +44,10 @@ pub struct Verdict {
     issues: Vec<Issue>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     starting: BTreeSet<String>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    failing: BTreeSet<String>,
+    #[serde(default)]
+    missing_votes: MissingVotes,
 }
 
 impl Verdict {
@@ -105,6 +112,7 @@ impl Verdict {
 
     /// Drops the causes that may name constraints and attributes, for a user from whom access control lists hide those.
     pub fn hide_explanations(&mut self) {
+        self.issues.retain(|issue| !matches!(issue.what, IssueKind::LeftoverMove(_)));
         for issue in &mut self.issues {
             issue.explanation.clear();
         }

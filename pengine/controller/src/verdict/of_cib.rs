@@ -3,14 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::careful::Policy;
-use pengine::cib::ElementRef;
+use pengine::cib::{ConfiguredResource, ElementRef};
+use pengine::config::CALLER_DEVICE;
 use pengine::explain::{Chain, Fact, Subject, chains};
 use pengine::fencing::FenceSetup;
 use pengine::report::document::{ClusterStatus, NodeStatus, NodeType, PrimitiveStatus, ResourceStatus};
 use pengine::wanted::{Assessment, Circumstances, Hindrance, Shortfall, Wanted};
 use pengine::{Cib, Settings, Snapshot, Utilization, base_name};
 
-use super::{Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, levels, replicas};
+use super::{Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, levels, outage, replicas};
 
 /// For how many issues causes are searched. Each search may visit the whole cluster.
 const MOST_EXPLANATIONS: usize = 20;
@@ -42,7 +43,7 @@ impl Verdict {
         let reading = Reading::of(&mut snapshot);
         let (status, misses_device, unconnected) =
             (&reading.status, snapshot.misses_fence_device(), &snapshot.unconnected_remotes());
-        let stops_all = snapshot.stops_all_resources();
+        let (stops_all, has_fencing) = (snapshot.stops_all_resources(), snapshot.is_fencing_enabled());
         let Assessment { mut shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, starting, .. } =
             Assessment::of_snapshot(snapshot, circumstances);
 
@@ -56,7 +57,7 @@ impl Verdict {
             issues.push(Issue::problem(IssueKind::NoQuorum { is_ignored: ignores_quorum }, Remedy::RestoreQuorum));
         }
         issues.extend(misses_device.then(|| no_fence_device(cib, &shortfalls)));
-        issues.extend(disabled_fence_devices(cib, settings, status));
+        issues.extend((has_fencing && !misses_device).then(|| unfenceable_nodes(cib, settings)).flatten());
         issues.extend(of_nodes(status, unconnected));
         issues.extend(shortfalls.into_iter().map(|shortfall| {
             let remedy = Remedy::against(&shortfall);
@@ -67,6 +68,8 @@ impl Verdict {
             let remedy = Remedy::cleanup(&resource);
             Issue::problem(IssueKind::PassedOver { resource, nodes: nodes.into_iter().collect() }, remedy)
         }));
+        issues.extend(failures::unlisted_promotions(cib, settings, &issues).filter(|_| circumstances.is_careful));
+        issues.extend(bans::leftovers(cib, settings));
         issues.extend(replicas::outdated(status));
         issues.extend(replicas::may_need_repair(cib, settings, &issues));
         issues.extend(unmanaged(status));
@@ -81,7 +84,8 @@ impl Verdict {
         absent_remotes::advise(status, unconnected, &mut issues);
         let with_own_cause = explain(cib, settings, &mut issues);
         levels::set(&mut issues, unconnected, &with_own_cause);
-        let mut verdict = Self { starting, ..Self::default() };
+        let mut verdict =
+            Self { issues: Vec::new(), starting, failing: outage::failing(status), missing_votes: outage::missing_votes(status) };
         verdict.extend(issues);
         (verdict, reading)
     }
@@ -118,14 +122,18 @@ fn no_fence_device(cib: &Cib, shortfalls: &[Shortfall]) -> Issue {
     Issue::problem(what, Remedy::SetOption { name: name.unwrap_or("fencing-enabled").to_owned(), value: false })
 }
 
-fn disabled_fence_devices(cib: &Cib, settings: &Settings, status: &ClusterStatus) -> Option<Issue> {
-    // Reading the devices applies all location constraints, so it is done only if it can find something.
-    status.primitives().iter().find(|primitive| primitive.disabled && primitive.agent.starts_with("stonith:"))?;
+fn unfenceable_nodes(cib: &Cib, settings: &Settings) -> Option<Issue> {
+    // Reading the devices applies all location constraints, and an embedder fences each node itself.
+    let mut resources = cib.resources().into_iter().flat_map(ElementRef::descendants);
+    resources.find(|&at| ConfiguredResource::of(at).is_fence_device() && at.id() != Some(CALLER_DEVICE))?;
     let setup = FenceSetup::read(cib, settings);
     let nodes: Vec<String> = setup.unfenceable_nodes().map(str::to_owned).collect();
     let devices: Vec<String> = setup.disabled_devices().map(str::to_owned).collect();
-    let remedy = Remedy::Start { resource: devices.first()?.clone() };
-    (!nodes.is_empty()).then(|| Issue::problem(IssueKind::DisabledFenceDevices { devices, nodes }, remedy))
+    let node = nodes.first()?.clone();
+    Some(match devices.first().cloned() {
+        Some(resource) => Issue::problem(IssueKind::DisabledFenceDevices { devices, nodes }, Remedy::Start { resource }),
+        None => Issue::problem(IssueKind::Unfenceable { nodes }, Remedy::AddFenceDevice { node }),
+    })
 }
 
 fn of_nodes(status: &ClusterStatus, unconnected: &[String]) -> impl Iterator<Item = Issue> {

@@ -74,6 +74,9 @@ pub enum Remedy {
     FreeDisk {
         node: String,
     },
+    AddFenceDevice {
+        node: String,
+    },
     RepairAlert,
     RepairWatchdog(WatchdogObstacle),
     /// The words of a daemon of another version.

@@ -3,13 +3,14 @@
 use std::fmt;
 
 use pengine::cib::TimeZone;
+use pengine::report::lists::with_verb;
 use pengine::report::operation_name;
 use pengine::wanted::{Duplicate, Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Objection, pengine_command};
 use pengine_control::{FailedFencing, Failure};
 
 use super::failures::reason_of;
-use super::{Absence, Aftermath, Issue, IssueKind, Remedy};
+use super::{Absence, Aftermath, Issue, IssueKind, Remedy, Verdict};
 
 /// Where the repair of a former primary is described.
 pub(crate) const REPAIR_GUIDE: &str = "the manual's guide \"A PostgreSQL cluster\" (/usr/share/doc/pengine/docs/database.md)";
@@ -55,6 +56,33 @@ impl Issue {
         const ADD_DEVICE: &str = "add a fence device. 'pengine agent list stonith' lists the agents, and 'pengine agent show AGENT' has a sample command";
         (matches!(self.what, IssueKind::NoFenceDevice { .. }) && self.remedy.is_some())
             .then_some((ADD_DEVICE, "or, only for a test"))
+    }
+}
+
+impl Verdict {
+    /// The note that people must not overlook in a cluster without problems, as a sentence.
+    #[must_use]
+    pub fn caveat(&self) -> Option<String> {
+        let subjects = |is_meant: fn(&IssueKind) -> bool| {
+            Some(Vec::from_iter(self.notes().filter(|note| is_meant(&note.what)).map(Issue::subject)))
+                .filter(|all| !all.is_empty())
+        };
+        if subjects(|what| *what == IssueKind::ClusterMaintenance).is_some() {
+            return Some("The cluster is in maintenance, so it would not recover from a failure.".to_owned());
+        }
+        if subjects(|what| *what == IssueKind::AllStopped).is_some() {
+            return Some("All resources are kept stopped (stop-all-resources).".to_owned());
+        }
+        if let Some(resources) = subjects(|what| matches!(what, IssueKind::OutdatedReplicas { .. })) {
+            return Some(with_verb(&resources, "has no replica that could take over.", "have no replicas that could take over."));
+        }
+        let of_resources = self.notes().flat_map(|note| match &note.what {
+            IssueKind::Unmanaged { resources, in_maintenance: true } => &resources[..],
+            IssueKind::NodeMaintenance { node } => std::slice::from_ref(node),
+            _ => &[],
+        });
+        let names = Vec::from_iter(of_resources.map(String::as_str));
+        (!names.is_empty()).then(|| with_verb(&names, "is in maintenance.", "are in maintenance."))
     }
 }
 
@@ -118,7 +146,14 @@ impl fmt::Display for IssueKind {
                 "no resource starts or stops, because fencing is enabled and there is no fence device. Configure one, or disable fencing if no data can be lost"
                     .to_owned()
             }
-            Self::DisabledFenceDevices { nodes, .. } => {
+            Self::LeftoverMove(found) => {
+                let clear = pengine_command(&["resource", "clear", found.resource().unwrap_or_default()]);
+                format!("{} is still in force; '{clear}' removes its constraint", found.name())
+            }
+            Self::FailedPromotion { resource, node } => {
+                format!("a promotion of {resource} has failed on {node}, so there can be no switchover to that node until a cleanup")
+            }
+            Self::DisabledFenceDevices { nodes, .. } | Self::Unfenceable { nodes } => {
                 format!("{} can't be fenced, so resources there would not fail over", list(nodes))
             }
             Self::Unmet(shortfall) => shortfall_text(shortfall),
@@ -335,6 +370,9 @@ impl fmt::Display for Remedy {
             Self::DeleteNode { node } => pengine_command(&["configure", "delete", node]),
             Self::Explain { resource } => pengine_command(&["explain", resource]),
             Self::ShowHistory { node } => pengine_command(&["history", "--node", node]),
+            Self::AddFenceDevice { node } => {
+                format!("add a fence device for {node}; 'pengine audit' says why the present ones can't fence it")
+            }
             Self::ShowTickets => pengine_command(&["ticket", "list"]),
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or remove the node from corosync's node list"),

@@ -17,6 +17,7 @@ pub mod interruption;
 pub mod left_alone;
 pub mod masking;
 pub(crate) mod membership;
+pub mod outcome;
 mod outdated_parameters;
 pub mod reason;
 pub mod rebalancing;

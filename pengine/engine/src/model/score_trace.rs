@@ -28,6 +28,8 @@ pub enum Cause {
     MigrationThreshold,
     ExclusiveDiscovery,
     NestedRemote,
+    /// The resource is launched inside this one, which makes a node.
+    Container(ResourceId),
     TargetRole,
     Utilization,
     /// A colocation of the resource itself, or of one that it is colocated with. The placement or the preferences of `with`

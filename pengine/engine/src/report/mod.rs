@@ -18,8 +18,11 @@ pub(crate) mod history;
 mod interruption;
 #[cfg(feature = "json")]
 mod json;
+#[doc(hidden)]
+pub mod lists;
 pub mod monitor;
 mod nodes;
+pub(crate) mod outcome;
 pub(crate) mod page;
 mod paragraphs;
 // Only the console needs it.
@@ -50,6 +53,8 @@ pub use explain::fencing_caveats;
 pub use nodes::Health;
 
 pub use page::{Chunk, Page};
+#[doc(hidden)]
+pub use paragraphs::fold_long_lines;
 pub(crate) use resources::count_instances;
 pub use resources::{InstanceCounts, PendingState};
 pub(crate) use scores::scores;

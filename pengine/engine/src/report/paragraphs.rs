@@ -53,9 +53,40 @@ fn write_paragraph(out: &mut String, paragraph: &str, indent: usize, width: usiz
     }
 }
 
+/// Breaks the lines that need more than three rows of a terminal. Shorter ones stay whole, so that `grep` finds a whole statement.
+#[must_use]
+pub fn fold_long_lines(text: &str) -> String {
+    const LONGEST: usize = 3 * 80;
+    let mut folded = String::with_capacity(text.len());
+    for line in text.split_inclusive('\n') {
+        let margin = (line.len() - line.trim_start_matches(' ').len()).min(FULL_LINE) + 4;
+        let (mut rest, mut room) = (line, LONGEST);
+        while let Some((limit, _)) = rest.trim_end().char_indices().nth(room) {
+            // The end of a statement is best. A shell goes on after `&&`, so a command can still be pasted.
+            let gaps = [". ", "; ", " && ", " -> ", ": ", ", ", " "].into_iter();
+            let mut ends = gaps.filter_map(|gap| Some(rest[..limit].rfind(gap)? + gap.len()));
+            let Some(end) = ends.find(|&end| end > margin + FULL_LINE / 2) else { break };
+            folded += rest[..end].trim_end();
+            folded += &format!("\n{:margin$}", "");
+            (rest, room) = (&rest[end..], LONGEST - margin);
+        }
+        folded += rest;
+    }
+    folded
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_long_line_is_broken_between_statements_and_loses_no_word() {
+        let line = format!("  * {}\nshort\n", ["wéb, which has failed, stops on oak"; 20].join("; "));
+        let folded = fold_long_lines(&line);
+        assert!(folded.split_whitespace().eq(line.split_whitespace()));
+        assert!(folded.lines().all(|line| line.chars().count() <= 240), "{folded}");
+        assert!(folded.contains("oak;\n      wéb") && folded.ends_with("oak\nshort\n"), "{folded}");
+    }
 
     #[test]
     fn full_lines_are_joined_and_short_ones_are_kept() {

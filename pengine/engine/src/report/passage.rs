@@ -33,6 +33,8 @@ pub enum PassageKind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Topic {
+    /// What it does now and next.
+    Headline,
     /// What happens, why, and what the cluster waits for.
     Events,
     /// What helps.
@@ -84,6 +86,16 @@ impl From<String> for Item {
     }
 }
 
+impl Item {
+    /// The item with the list below it, in one line.
+    pub(super) fn to_line(&self) -> String {
+        match self {
+            Self::Text { text, below } if !below.is_empty() => format!("{}: {}", text.trim_end_matches(':'), below.join("; ")),
+            _ => self.to_string(),
+        }
+    }
+}
+
 /// Writes the item's own line.
 impl fmt::Display for Item {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -95,15 +107,23 @@ impl fmt::Display for Item {
 }
 
 impl Passage {
-    pub(super) fn new(kind: PassageKind, text: String) -> Self {
+    /// A passage without a list.
+    #[must_use]
+    pub fn new(kind: PassageKind, text: String) -> Self {
         Self { kind, text, items: Vec::new() }
     }
 
     /// A list with a title, unless it is empty.
-    pub(super) fn list(title: &str, items: impl IntoIterator<Item = impl Into<Item>>) -> Option<Self> {
+    pub fn list(title: &str, items: impl IntoIterator<Item = impl Into<Item>>) -> Option<Self> {
         let items: Vec<Item> = items.into_iter().map(Into::into).collect();
         (!items.is_empty()).then(|| Self { kind: PassageKind::Title, text: title.to_owned(), items })
     }
+}
+
+/// Passages as text for a terminal.
+#[must_use]
+pub fn to_text(passages: &[Passage]) -> String {
+    super::explain::text_of(page_of(passages))
 }
 
 /// Writes passages for a terminal.

@@ -1,9 +1,15 @@
 //! The words for a plan that takes one node after the other out of service.
 
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::fmt;
 
+use super::lists::listed;
+use super::outcome::Tense;
 use crate::analysis::audit::roll::{Lack, LackKind, Obstacle, Turn};
-use crate::analysis::interruption::{Interruption, InterruptionKind};
+
+/// How many downtimes a turn names.
+const TIMES: usize = 3;
 
 impl fmt::Display for Lack {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -40,20 +46,24 @@ impl Turn {
         })
     }
 
-    /// A line for each service that users would miss.
-    pub fn effect_texts(&self) -> impl Iterator<Item = String> {
-        let interruptions = self.interruptions.iter().enumerate().map(|(place, interruption)| {
-            let Interruption { resource, kind, .. } = interruption;
-            let what = if *kind == InterruptionKind::Demoted { "switches its primary" } else { "restarts" };
-            let is_second = self.interruptions.iter().take(place).any(|earlier| earlier.resource == *resource);
-            let what = if is_second { format!("{what} again when {} is back", self.node) } else { what.to_owned() };
-            format!(
-                "{resource} {what}: {}",
-                interruption.to_text().as_deref().unwrap_or("the downtime has not been measured yet")
-            )
-        });
+    /// The outcome, and then the expected downtimes, the longest first.
+    #[must_use]
+    pub fn effect_texts(&self) -> Vec<String> {
         let node = &self.node;
-        interruptions
-            .chain(self.accepted_losses.iter().map(move |service| format!("{service} is unavailable until {node} is back")))
+        let is_harmless = self.interruptions.is_empty() && !self.outcome.is_alarming();
+        let mut lines = Vec::from_iter(is_harmless.then(|| "no resource is interrupted".to_owned()));
+        lines.extend(
+            (!self.outcome.effects.is_empty()).then(|| format!("While {node} is away: {}", self.outcome.to_text(Tense::Future))),
+        );
+        lines.extend(self.on_return.iter().map(|outcome| format!("When {node} is back: {}", outcome.to_text(Tense::Future))));
+        let mut longest = Vec::from_iter(&self.interruptions);
+        longest.sort_by_key(|interruption| Reverse(interruption.duration_ms));
+        let times = longest.iter().filter_map(|at| Some(format!("{} is {}", at.resource, at.to_text()?))).take(TIMES);
+        let times = Vec::from_iter(times).join("; ");
+        lines.extend((!times.is_empty()).then(|| format!("The longest expected downtimes: {times}.")));
+        let unknown = longest.iter().filter(|at| at.to_text().is_none()).map(|at| at.resource.as_str());
+        let unknown = Vec::from_iter(BTreeSet::from_iter(unknown));
+        lines.extend((!unknown.is_empty()).then(|| format!("The downtime of {} has not been measured yet.", listed(&unknown))));
+        lines
     }
 }

@@ -48,6 +48,18 @@ impl AgentCatalog {
         Self::of(AgentFolders::of_machine(), language.into())
     }
 
+    /// The same catalog, which also has the OCF agents below the roots of a daemon. `OCF_ROOT` still comes first.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_roots(mut self, roots: &[PathBuf]) -> Self {
+        let usual = AgentFolders::usual().ocf_roots;
+        let place = self.folders.ocf_roots.iter().take_while(|root| !usual.contains(root)).count();
+        let new =
+            Vec::from_iter(roots.iter().filter(|root| !usual.contains(root) && !self.folders.ocf_roots.contains(root)).cloned());
+        self.folders.ocf_roots.splice(place..place, new);
+        self
+    }
+
     fn of(folders: AgentFolders, language: String) -> Self {
         Self { folders, language, answers: RefCell::default() }
     }

@@ -27,6 +27,8 @@ pub enum RemarkKind {
     Harmful,
     /// The change writes a value that the agent rules out, or a typo in the name of a parameter.
     Mistaken,
+    /// A new resource has an agent or a parameter that is probably misspelt. Other machines may have it all the same.
+    Misspelt,
 }
 
 /// What is wrong with a resource.
@@ -37,6 +39,8 @@ pub struct Remark {
     pub kind: RemarkKind,
     /// The text, which begins with the resource.
     pub text: String,
+    /// The id of the resource or the alert.
+    pub id: String,
 }
 
 impl Remark {
@@ -58,7 +62,7 @@ impl AgentCatalog {
         let mut comparisons = 0..MOST_COMPARED;
         for (id, primitive) in primitives(after) {
             let old = known.get(id).copied();
-            let mut remark = |kind, text| remarks.push(Remark { kind, text: format!("{id}: {text}") });
+            let mut remark = |kind, text| remarks.push(Remark { kind, text: format!("{id}: {text}"), id: id.to_owned() });
             if let Some(reason) = against_its_clone(primitive).filter(|_| old.and_then(against_its_clone).is_none()) {
                 remark(RemarkKind::Doubtful, reason);
             }
@@ -90,7 +94,8 @@ impl AgentCatalog {
                         // The change of another setting is no occasion to repeat this.
                         (None, None) if old.is_some() => continue,
                         (None, None) => RemarkKind::Absent,
-                        _ => RemarkKind::Doubtful,
+                        (None, Some(_)) => RemarkKind::Misspelt,
+                        (Some(_), None) => RemarkKind::Doubtful,
                     };
                     remark(kind, format!("{error}{}", suggestion(meant.as_deref())));
                 }
@@ -112,9 +117,12 @@ fn examine(resource: ElementRef<'_>, agent: &AgentName, metadata: Option<&AgentM
     let Some(metadata) = metadata else { return found };
     // A template and its primitives complete each other.
     let is_whole = resource.name() == "primitive" && resource.attr("template").is_none();
-    for finding in check(metadata, parameters_of(resource)) {
+    let findings = check(metadata, parameters_of(resource));
+    let lacks_one = is_whole && findings.iter().any(|finding| matches!(finding, AgentFinding::Missing { .. }));
+    for finding in findings {
         let kind = match finding {
             AgentFinding::WrongValue { .. } | AgentFinding::Unknown { meant: Some(_), .. } => RemarkKind::Mistaken,
+            AgentFinding::Unknown { .. } if lacks_one => RemarkKind::Misspelt,
             AgentFinding::Missing { .. } if !is_whole => continue,
             _ => RemarkKind::Doubtful,
         };
@@ -151,7 +159,11 @@ fn missing_alert_programs(before: ElementRef<'_>, after: ElementRef<'_>) -> Vec<
     let is_missing = |path: &str| Path::new(path).try_exists().is_ok_and(|exists| !exists);
     let missing = alerts(after).filter(|alert| !known.contains(alert) && is_missing(alert.1));
     missing
-        .map(|(id, path)| Remark { kind: RemarkKind::Doubtful, text: format!("{id}: this machine has no program '{path}'") })
+        .map(|(id, path)| Remark {
+            kind: RemarkKind::Doubtful,
+            text: format!("{id}: this machine has no program '{path}'"),
+            id: id.to_owned(),
+        })
         .collect()
 }
 

@@ -95,6 +95,9 @@ impl RollArgs {
         if self.abandon {
             return abandon(site, lock.as_ref());
         }
+        if is_dry_run && let Some(nodes) = site.nodes_of_other_cluster()? {
+            return self.plan_without_machines(site, nodes);
+        }
         let task =
             (self.reboot || !self.command.is_empty()).then(|| Task { command: self.command.clone(), reboots: self.reboot });
         let record = match (Record::read()?, task) {
@@ -123,6 +126,21 @@ impl RollArgs {
             confirm("Begin?", self.yes)?;
         }
         Roll { site, lock, record }.run(self.unattended)
+    }
+
+    /// A practice cluster has no machines, but its plan is worth seeing.
+    fn plan_without_machines(&self, site: &Site<'_>, mut targets: Vec<Target>) -> Result<(), CommandError> {
+        if let Some(name) = self.nodes.iter().find(|name| targets.iter().all(|target| !target.name.eq_ignore_ascii_case(name))) {
+            return Err(CommandError::new(status::USAGE, format_args!("there is no node '{name}'")));
+        }
+        targets.retain(|target| self.nodes.is_empty() || self.nodes.iter().any(|name| target.name.eq_ignore_ascii_case(name)));
+        let (rest, leniency) = (site.patience.rest(&site.steering)?, self.leniency(site, Leniency::default())?);
+        let turns = site.plan(&rest, &targets, false, &leniency);
+        site.check(&rest, &[], &turns, &leniency)?;
+        print_line(&text::plan(&turns))?;
+        print_line(
+            "This machine is no node of that cluster, so the machines and their votes were not checked. Nothing was changed (dry run).",
+        )
     }
 
     fn misses_result(&self, record: &Record, task: &Task) -> bool {

@@ -7,6 +7,7 @@ use pengine::history::ActionLog;
 use pengine::roll::{Request, Survey, Turn, plan};
 use pengine::{Cib, base_name};
 use pengine_control::NodeStatus;
+use pengine_controller::verdict::IssueKind;
 
 use super::super::machine::{Machine, Member};
 use super::super::patience::{Patience, incomplete, items};
@@ -98,6 +99,14 @@ impl Site<'_> {
         members.chain(remotes.map(|(name, address)| Target { name, address: Some(address), is_remote: true })).collect()
     }
 
+    /// The nodes of the daemon's cluster, if corosync's list on this machine has none of them.
+    pub(super) fn nodes_of_other_cluster(&self) -> Result<Option<Vec<Target>>, CommandError> {
+        let nodes = self.steering.status()?.nodes;
+        let is_listed = nodes.iter().any(|node| self.members.iter().any(|member| member.name.eq_ignore_ascii_case(&node.name)));
+        let target = |NodeStatus { name, .. }| Target { address: Some(name.clone()), name, is_remote: false };
+        Ok((!is_listed).then(|| nodes.into_iter().map(target).collect()))
+    }
+
     /// The node with a name. This machine needs no daemon for that, because the command or a reboot may have stopped it.
     pub(super) fn target(&self, name: &str) -> Result<Target, CommandError> {
         if name.eq_ignore_ascii_case(self.here())
@@ -140,6 +149,8 @@ impl Site<'_> {
             |name: &str| survey.is_dispensable(name) || leniency.accepted_losses.iter().any(|accepted| accepted == name);
         let problems =
             rest.verdict.problems().filter(|problem| !leniency.ignores_problems && !is_accepted(base_name(problem.subject())));
+        // A standby needs no fencing.
+        let problems = problems.filter(|problem| !matches!(problem.what, IssueKind::Unfenceable { .. }));
         let problems = items(problems.map(|problem| self.steering.problem_text(problem)));
         let absences = items(targets.iter().filter_map(|target| absence(target, rest)));
         let obstacles = items(turns.iter().flat_map(Turn::obstacle_texts));

@@ -1,15 +1,13 @@
 //! The plan, the state and the result of a roll, for people.
 
 use pengine::history::Loss;
+use pengine::report::fold_long_lines;
 use pengine::roll::Turn;
 use pengine::shell_word;
 use pengine_control::NodeStatus;
 
 use super::super::patience::items;
 use super::record::{Phase, Record, Task};
-
-/// How many services the plan names for one node.
-const MOST_LINES: usize = 12;
 
 impl Task {
     /// The command line for it.
@@ -22,17 +20,10 @@ impl Task {
 
 pub(super) fn plan(turns: &[Turn]) -> String {
     let lines = turns.iter().zip(1..).flat_map(|(turn, number)| {
-        let mut effects: Vec<String> = turn.effect_texts().collect();
-        if effects.is_empty() && turn.obstacles.is_empty() {
-            effects.push("no resource is interrupted".to_owned());
-        }
-        if effects.len() > MOST_LINES {
-            let rest = effects.split_off(MOST_LINES - 1).len();
-            effects.push(format!("{rest} more resources are interrupted"));
-        }
+        let effects = turn.effect_texts();
         [format!("\n  {number}. {}", turn.node)].into_iter().chain(effects.into_iter().map(|effect| format!("\n       {effect}")))
     });
-    format!("The nodes take their turns in this order:{}", lines.collect::<String>())
+    fold_long_lines(&format!("The nodes take their turns in this order:{}", lines.collect::<String>()))
 }
 
 /// What a roll that has stopped leaves behind. `nodes` is empty if the daemon doesn't answer.

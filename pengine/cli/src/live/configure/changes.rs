@@ -7,7 +7,6 @@ use pengine::cib::edit::is_resource;
 use pengine::cib::{EditableCib, ElementId, ElementRef, write_xml};
 use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, element, load, remove, write, write_hiding};
 use pengine::record::configured_remotes;
-use pengine_host::agents::AgentCatalog;
 use serde_json::json;
 
 use super::super::super::input::Source;
@@ -100,7 +99,7 @@ impl ShowArgs {
         };
         let ids = &super::selectors::expand(&cib, ids)[..];
         let options = |ids| WriteOptions { ids, ..WriteOptions::default() };
-        let secrets = AgentCatalog::new().secret_names([cib.root()]);
+        let secrets = document.agents().secret_names([cib.root()]);
         let unknown: Vec<&str> = ids
             .iter()
             .filter(|id| write(&cib, &options(Some(std::slice::from_ref(*id)))).is_empty())
@@ -167,7 +166,7 @@ pub(super) fn load_text(
     mode: LoadMode,
     edit: &EditArgs,
 ) -> Result<(), CommandError> {
-    let catalog = AgentCatalog::new();
+    let catalog = document.agents();
     let find_provider = |agent: &str| catalog.usual_provider(agent);
     let options = LoadOptions { provider: &find_provider, ..LoadOptions::new(mode) };
     let mut is_first = true;

@@ -2,24 +2,29 @@
 
 use std::path::Path;
 
+use pengine::AgentRecords;
 use pengine::check::check;
 use pengine::cib::storable::check_element;
 use pengine::cib::{EditableCib, write_xml};
-use pengine::crm_language::{WriteOptions, is_language, put_nodes_online, write};
-use pengine::simulate::{SessionOptions, simulate};
-use pengine::{AgentRecords, Cib};
+use pengine::crm_language::{WriteOptions, is_language, write};
+use pengine::outcome::Prediction;
+use pengine::search::Events;
 use pengine_control::{Change, CibChange, Original, Version};
-use pengine_host::time_zone::with_assumed_zone;
+use pengine_controller::forecast::of_prediction;
+use pengine_host::agents::AgentCatalog;
 
 use super::super::super::input::Source;
-use super::super::super::output::{NewFile, print_note, print_stdout, write_chunks};
+use super::super::super::output::{NewFile, print_note, print_stdout};
 use super::super::super::{CommandError, real_now, status};
 use super::super::change::{Submission, original_of};
 use super::super::compat::stop_removed;
+use super::super::palette::Palette;
 use super::super::preview::{check_agents, check_edit, print_findings};
-use super::super::{Daemon, end_last_line};
+use super::super::{Daemon, plan};
 use super::EditArgs;
+use crate::directories;
 use crate::pasted::is_lone_configuration;
+use crate::situation::{Situation, unusable};
 
 pub(super) enum Document<'d> {
     File(&'d Path),
@@ -81,33 +86,46 @@ impl<'d> Document<'d> {
         if has_status || matches!(self, Self::Cluster(_)) { AgentRecords::keep(before, loaded) } else { AgentRecords::default() }
     }
 
+    /// The agents that the resources can use.
+    pub fn agents(&self) -> AgentCatalog {
+        match self {
+            Self::File(_) => AgentCatalog::new(),
+            Self::Cluster(daemon) => directories::agents(&daemon.socket),
+        }
+    }
+
     /// Compares changed resources with their agents. A file may be for other machines, so it gets only warnings.
     pub fn check_agents(&self, before: &EditableCib, after: &EditableCib, edit: &EditArgs) -> Result<(), CommandError> {
         let is_file = matches!(self, Self::File(_));
-        check_agents(before.root(), after.root(), edit.change.is_forced() || is_file, !is_file)
+        check_agents(&self.agents(), before.root(), after.root(), edit.change.is_forced() || is_file, !is_file)
     }
 
     /// Shows what the cluster would do after a change.
     pub fn show_plan(&self, cib: &EditableCib, base: &Base, edit: &EditArgs) -> Result<(), CommandError> {
         match self {
-            Self::File(_) => {
-                let mut cib = cib.clone();
-                // A configuration without state would have no plan.
-                if cib.root().child("status").is_none_or(|status| status.children().next().is_none()) {
-                    put_nodes_online(&mut cib);
-                }
-                let xml = cib.to_xml();
-                print_findings(&check(&xml, real_now()).map(|found| found.findings).unwrap_or_default());
-                let cib = Cib::parse(xml).map(with_assumed_zone).map_err(|error| CommandError::new(status::SOFTWARE, error))?;
-                let options = SessionOptions { process: true, execute: true, real_now: real_now(), ..SessionOptions::default() };
-                let session = simulate(cib, &options).map_err(|error| CommandError::new(status::SOFTWARE, error))?;
-                write_chunks(&session.output).map_err(|error| CommandError::new(status::CANNOT_WRITE, error))
+            Self::File(path) => {
+                print_findings(&check(&cib.to_xml(), real_now()).map(|found| found.findings).unwrap_or_default());
+                print_stdout(plan::text(Palette::of_process(), &of_prediction(&self.predict(Source::of(path), cib)?))).map(|_| ())
             }
             Self::Cluster(daemon) => {
                 check_edit(daemon, &base.change_to(cib.to_xml()), base.original.clone(), edit.refuses())?;
-                print_stdout(end_last_line(edit.change.plan(daemon, &base.replacement(cib))?.plan)).map(|_| ())
+                print_stdout(edit.change.plan(daemon, &base.replacement(cib))?.text(daemon.palette)).map(|_| ())
             }
         }
+    }
+
+    /// What the cluster in a file would do with a changed configuration.
+    fn predict(&self, source: Source, changed: &EditableCib) -> Result<Prediction, CommandError> {
+        let changed = source.parse(changed.to_xml())?;
+        // Standard input can't be read again. It and a file without nodes stand for a cluster in which nothing runs yet.
+        let old = (source != Source::StandardInput).then(|| self.read()).transpose()?.map(|(cib, _)| cib);
+        let old = old.filter(|old| old.section("nodes").is_some_and(|nodes| nodes.children().next().is_some()));
+        let text =
+            old.map_or_else(|| changed.to_xml_without(|at| matches!(at.name(), "resources" | "constraints")), |old| old.to_xml());
+        let Situation { source, cluster } = Situation::of_text(source, &text, None)?;
+        cluster
+            .predict_after(&cluster.with_configuration_of(&changed), &Events::default())
+            .map_err(|error| unusable(&source, error))
     }
 
     /// Saves a changed CIB. Fails if somebody else has changed the same things in the cluster's since it was read. `named` are the

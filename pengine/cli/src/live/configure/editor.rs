@@ -7,7 +7,6 @@ use std::{env, fs};
 
 use pengine::cib::EditableCib;
 use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, load, remove, write};
-use pengine_host::agents::AgentCatalog;
 use tempfile::{Builder, TempPath};
 
 use super::super::super::output::print_note;
@@ -40,7 +39,7 @@ pub(super) fn edit(document: &Document<'_>, ids: &[String], args: &EditArgs) -> 
     let draft = new_draft(&before).map_err(failed)?;
     let mode = if ids.is_empty() { LoadMode::Push } else { LoadMode::Update };
     // The text has whole sets of options, so one that is missing was removed.
-    let catalog = AgentCatalog::new();
+    let catalog = document.agents();
     let find_provider = |agent: &str| catalog.usual_provider(agent);
     let options = LoadOptions { replaces_options: true, provider: &find_provider, ..LoadOptions::new(mode) };
     loop {

@@ -15,7 +15,6 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand, ValueEnum};
 use pengine::crm_language::{LoadMode, quote_word, rename, set_value};
 use pengine_control::exit_status;
-use pengine_host::agents::AgentCatalog;
 
 use super::super::CommandError;
 use super::change::ChangeArgs;
@@ -347,7 +346,7 @@ impl ResourceArgs {
             force: self.command.edit.change.is_forced(),
             is_live: matches!(document, Document::Cluster(_)),
         };
-        let text = new.complete(self.command.text(word), &cib, &AgentCatalog::new())?;
+        let text = new.complete(self.command.text(word), &cib, &document.agents())?;
         load_text(document, &text, COMMAND, LoadMode::Add, &self.command.edit)
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::write_xml;
+use pengine::outcome::{Groups, Outcome, State};
 use pengine::record::ConfiguredRemote;
 use pengine::transition::Work;
 use pengine::wanted::{ConfigurationView, Hindrance, Shortfall, Wanted};
@@ -17,7 +18,7 @@ use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::rehearsal::{Rehearsal, attempt_to_connect};
 use crate::core::{Ask, Call, Checks, Core, Mode};
-use crate::forecast::{Assumption, Obstruction};
+use crate::forecast::{Assumption, Obstruction, set_outcome, steps_of};
 use crate::rejection::Rejection;
 use crate::verdict::{Issue, IssueKind, Level, Verdict};
 
@@ -52,6 +53,8 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     } else if core.is_busy() && !forecast.summary.is_empty() {
         forecast.under_way = unrelated(core, &tried.calls, &forecast, &tried.views)?;
     }
+    let outcome = tried.outcome(&forecast);
+    set_outcome(&mut forecast, &outcome);
     forecast.stopped_first = Some(tried.stopped_first());
     forecast.same_configuration = tried.keeps_configuration();
     forecast.changes_node_mode = forecast.same_configuration && tried.changes_node_mode();
@@ -86,6 +89,17 @@ impl<'c> Rehearsed<'c> {
         let (old, mut new) = (observe(core), observe(&rehearsal.core));
         let is_predictable = adapt_to_rehearsal(&mut new.verdict, &actions);
         Ok(Self { core, changes, calls, rehearsal, returning, actions, views, old, new, is_predictable })
+    }
+
+    fn outcome(&self, forecast: &Forecast) -> Outcome {
+        let settings = self.core.context.engine_settings();
+        let [before, after] = [self.core, &self.rehearsal.core].map(|core| State::of(core.document().cib(), &settings));
+        let mut outcome = Outcome::between(&before, &after, &steps_of(forecast)).without_old_outages();
+        // What only a probe finds, or an action that has begun already, is no effect of the change.
+        let acted_on: BTreeSet<&String> = forecast.summary.iter().filter_map(|step| step.resource.as_ref()).collect();
+        outcome.effects.retain(|effect| effect.kind.is_outage() || effect.resources.iter().any(|id| acted_on.contains(id)));
+        let present = self.new.verdict.outage(&self.new.status, &Groups::default());
+        Outcome { no_quorum: present.no_quorum, unfenced: present.unfenced, ..outcome }
     }
 
     fn is_new(&self, issue: &Issue) -> bool {

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::base_name;
+use pengine::outcome::{EffectKind, Groups};
 use pengine::report::document;
-use pengine::wanted::Wanted;
 use pengine_control::{ClusterStatus, NodeStatus};
 
 use super::Overview;
@@ -15,7 +15,7 @@ impl Overview<'_> {
     pub(in crate::core) fn labelled_metrics(&self) -> String {
         let (verdict, reading) = self.verdict_with_reading();
         let (read, status) = (&reading.status, self.status_without_text(&reading.status));
-        let families = [outages(&status, &verdict, self.down(&status, &verdict)), instances(&status)];
+        let families = [outages(&status, &verdict), instances(&status)];
         let families = of_nodes(&status).into_iter().chain(families).chain(settings(read));
         families.chain([fail_counts(read), problems(&verdict)]).map(|family| family.to_string()).collect()
     }
@@ -47,14 +47,9 @@ fn of_nodes(status: &ClusterStatus) -> [MetricFamily<'static>; 4] {
     ]
 }
 
-fn outages<'s>(status: &'s ClusterStatus, verdict: &'s Verdict, mut down: BTreeSet<&'s str>) -> MetricFamily<'static> {
-    let [unknown, known]: [BTreeSet<&str>; 2] = [true, false].map(|is_unknown| {
-        let active = status.resources.iter().filter(|found| found.node.is_some() && status.is_unknown(found) == is_unknown);
-        active.map(|found| base_name(&found.id)).collect()
-    });
-    down.extend(unknown.difference(&known));
-    let shortfalls = verdict.issues().iter().filter_map(|issue| issue.shortfall());
-    down.extend(shortfalls.filter(|unmet| unmet.wanted == Wanted::Primary).map(|unmet| unmet.resource.as_str()));
+fn outages(status: &ClusterStatus, verdict: &Verdict) -> MetricFamily<'static> {
+    let outage = verdict.outage(status, &Groups::default());
+    let down = outage.resources(EffectKind::is_outage);
     let all: BTreeSet<&str> = status.resources.iter().map(|found| base_name(&found.id)).chain(down.iter().copied()).collect();
     let help = "Whether a resource that should run is down, has no primary, or was only active on lost nodes.";
     flags("resource_outage", help, "resource", all.into_iter().map(|resource| (resource, down.contains(resource))))

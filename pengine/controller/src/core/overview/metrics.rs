@@ -1,15 +1,9 @@
 //! Counters and gauges, in Prometheus' text form.
 
-use std::collections::BTreeSet;
-
-use pengine::base_name;
-use pengine::wanted::ConfigurationView;
-use pengine_control::ClusterStatus;
 use serde::{Deserialize, Serialize};
 
 use super::Overview;
 use super::metric_family::metric;
-use crate::verdict::Verdict;
 
 /// Counters since the last change of the members.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,7 +30,7 @@ impl Overview<'_> {
         let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
         let unknown = status.resources.iter().filter(|resource| status.is_unknown(resource)).count();
         let active = status.resources.iter().filter(|resource| resource.node.is_some()).count() - unknown;
-        let down = self.down(&status, &verdict);
+        let down = verdict.not_working();
         let online = status.nodes.iter().filter(|node| node.online).count();
         let values = [
             ("counter", "decisions_total", "Runs of the scheduler.", decisions),
@@ -56,19 +50,5 @@ impl Overview<'_> {
             ("gauge", "quorum", "Whether this partition has quorum.", u64::from(status.have_quorum)),
         ];
         values.map(|(kind, name, help, value)| metric(kind, name, help, value)).concat()
-    }
-
-    /// The primitives that should run, and run nowhere or have failed.
-    pub(super) fn down<'s>(&self, status: &'s ClusterStatus, verdict: &'s Verdict) -> BTreeSet<&'s str> {
-        let instances =
-            |has_failed| status.resources.iter().filter(move |found| found.node.is_some() && found.failed == has_failed);
-        let [failing, healthy]: [BTreeSet<&str>; 2] =
-            [true, false].map(|has_failed| instances(has_failed).map(|found| base_name(&found.id)).collect());
-        let mut failed_ones = &failing - &healthy;
-        if !failed_ones.is_empty() {
-            let view = ConfigurationView::of(self.context.document.cib(), &self.context.engine_settings());
-            failed_ones.retain(|primitive| !view.is_told_to_stop(primitive));
-        }
-        &verdict.down() | &failed_ones
     }
 }

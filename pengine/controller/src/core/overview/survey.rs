@@ -1,9 +1,10 @@
 //! The troubles of a cluster, for the alerts about incidents.
 
-use pengine_control::TransitionState;
+use pengine::outcome::{Groups, Outcome};
+use pengine_control::{Evidence, TransitionState};
 
 use super::Overview;
-use super::troubles::{Trouble, troubles};
+use super::troubles::{Trouble, recovering, troubles};
 
 /// What is wrong with a cluster at one moment.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -16,12 +17,16 @@ pub struct Survey {
     pub without_quorum: Option<String>,
     /// The troubles, the most urgent first.
     pub troubles: Vec<Trouble>,
+    /// What is down.
+    pub outage: Outcome,
+    /// The groups and fence devices.
+    pub groups: Groups,
     /// Whether all else is known to be well. That isn't so while the cluster finds out what runs.
     pub is_complete: bool,
 }
 
 impl Overview<'_> {
-    pub(in crate::core) fn survey(&self) -> Survey {
+    pub(in crate::core) fn survey(&self, evidence: &[Evidence]) -> Survey {
         let (context, members) = (self.context, &self.context.members);
         let mut survey = Survey {
             cluster: context.document.named_option(&["cluster-name"]).unwrap_or(&context.settings.node).to_owned(),
@@ -31,8 +36,13 @@ impl Overview<'_> {
         };
         // The last nodes stop everything on purpose.
         if !survey.members.iter().all(|member| members.is_leaving(member)) {
-            let (verdict, reading) = self.verdict_with_reading();
+            let (mut verdict, reading) = self.verdict_with_reading();
+            verdict.add_evidence(evidence);
+            let status = self.status_without_text(&reading.status);
+            survey.groups = Groups::of(context.document.cib());
+            survey.outage = verdict.outage(&status, &survey.groups);
             survey.troubles = troubles(&verdict, &reading.status.nodes);
+            survey.troubles.extend(recovering(&status));
             survey.is_complete = self.executor.state(context) != TransitionState::Starting && !self.is_probing();
         }
         survey

@@ -1,7 +1,10 @@
 //! What a verdict means for incidents.
 
+use std::collections::BTreeSet;
+
 use pengine::base_name;
-use pengine::report::document::{NodeStatus, NodeType};
+use pengine::report::document::{NodeStatus, NodeType, Role};
+use pengine_control::{ClusterStatus, ResourceStatus, TransitionState};
 
 use crate::verdict::{Issue, IssueKind, Level, Verdict};
 
@@ -43,7 +46,6 @@ fn course(issue: &Issue) -> Option<Course> {
 
 /// The troubles of a cluster with these nodes. Lost nodes come first, because they explain much else.
 pub(super) fn troubles(verdict: &Verdict, nodes: &[NodeStatus]) -> Vec<Trouble> {
-    let unfinished = |subject: &str| Trouble { subject: subject.to_owned(), course: Course::Unfinished, text: None };
     let of_node = |node: &NodeStatus| {
         // Without fencing a lost node is no issue. A node that has shut down is not expected back.
         if node.kind == NodeType::Member && node.expected_up && !node.unclean {
@@ -61,4 +63,20 @@ pub(super) fn troubles(verdict: &Verdict, nodes: &[NodeStatus]) -> Vec<Trouble> 
         .chain(verdict.issues().iter().filter_map(of_issue))
         .chain(verdict.starting().iter().map(|id| unfinished(id)))
         .collect()
+}
+
+fn unfinished(subject: &str) -> Trouble {
+    Trouble { subject: subject.to_owned(), course: Course::Unfinished, text: None }
+}
+
+/// The resources that a busy cluster is still working on, or that have no primary yet. That is no issue, but their users still wait.
+pub(super) fn recovering(status: &ClusterStatus) -> Vec<Trouble> {
+    if status.transition.state == TransitionState::Idle {
+        return Vec::new();
+    }
+    let those = |is_meant: &dyn Fn(&ResourceStatus) -> bool| -> BTreeSet<&str> {
+        status.resources.iter().filter(|found| is_meant(found)).map(|found| base_name(&found.id)).collect()
+    };
+    let [replicas, primaries] = [Role::Unpromoted, Role::Promoted].map(|role| those(&|found| found.role == role.as_str()));
+    (&(&replicas - &primaries) | &those(&|found| found.pending.is_some())).into_iter().map(unfinished).collect()
 }

@@ -3,10 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::environment::Environment;
+use super::old_histories::drop_instance_numbers;
 use super::premises::{Premises, has_live_state};
 use super::services::{Services, leaves, service_of};
 use super::stability::{End, Observer, run_observed, run_until_stable};
 use crate::actions::digest::{digest_of, parameter_set};
+use crate::analysis::outcome::{Act, Step};
 use crate::analysis::simulate::{Event, Injections, ORIGIN, SimulateError, inject};
 use crate::cib::{Cib, ElementRef, is_true};
 use crate::model::{ActionKey, Cluster, Role, Settings};
@@ -22,36 +24,17 @@ pub struct Events {
     pub injections: Injections,
     /// Operations that fail when the cluster calls them: `RESOURCE_TASK_INTERVAL@NODE=STATUS`.
     pub failures: Vec<String>,
+    /// What is known beyond the CIB, such as the votes.
+    pub premises: Premises,
     /// A CIB without histories gets no nodes online and no tickets, as it otherwise does.
     pub(crate) takes_state_as_it_is: bool,
 }
 
-/// An action that services or nodes notice.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-#[allow(missing_docs)]
-pub enum Act {
-    Start,
-    Stop,
-    Promote,
-    Demote,
-    Migrate,
-    Fence,
-    Unfence,
-}
-
-/// An action that the cluster has carried out.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Step {
-    /// The primitive, or the node for fencing.
-    pub subject: String,
-    /// What was done.
-    pub act: Act,
-    /// Where. For a migration, that is its target.
-    pub node: String,
-    /// It starts or stops a fence device.
-    pub is_of_device: bool,
-    /// False if it was told to fail.
-    pub has_succeeded: bool,
+impl Events {
+    /// Whether the state changes before the cluster plans.
+    pub(crate) fn change_state(&self) -> bool {
+        self.injections != Injections::default()
+    }
 }
 
 /// The nodes of each service, with its role there.
@@ -93,12 +76,14 @@ pub(crate) struct Start {
 impl Start {
     /// Lets the events happen. A configuration without live state has its first start before them.
     pub fn of(mut cib: Cib, settings: &Settings, events: &Events) -> Result<Self, SimulateError> {
-        let (premises, is_new) = (Premises::default(), !has_live_state(&cib) && !events.takes_state_as_it_is);
+        drop_instance_numbers(&mut cib, settings);
+        super::treat_heartbeat_scripts_as_lsb(&mut cib);
+        let is_new = !has_live_state(&cib) && !events.takes_state_as_it_is;
         if is_new {
-            premises.apply(&mut cib, settings)?;
+            events.premises.apply(&mut cib, settings)?;
         }
         let (mut environment, _) = Environment::of(&cib, settings, &known_facts(&cib, events));
-        if events.injections != Injections::default() {
+        if events.change_state() {
             if is_new {
                 let configuration = Configuration::read(&cib, settings);
                 let Ok((stable, _)) = run_until_stable(&mut cib, settings, &configuration, &environment, &[]);
@@ -129,7 +114,7 @@ impl Start {
 /// stop removes.
 pub(super) fn known_facts(cib: &Cib, events: &Events) -> Premises {
     let has_quorum = events.injections.quorum.as_deref().is_some_and(is_true);
-    let mut premises = if has_quorum { Premises::default().quorum(1) } else { Premises::default() };
+    let mut premises = if has_quorum { events.premises.clone().quorum(1) } else { events.premises.clone() };
     for node in cib.section("nodes").into_iter().flat_map(ElementRef::children) {
         let pairs = node.descendants().filter_map(|pair| pair.attr("name").zip(pair.attr("value")));
         for (name, value) in pairs.filter(|(name, _)| name.starts_with("master-")) {
@@ -163,24 +148,6 @@ struct Recorder<'h> {
     /// The instances that are active although their clones have no room for them. If they are unmanaged, they stay.
     surplus: Vec<(String, String, Role)>,
     hold: Option<Hold<'h>>,
-}
-
-impl Act {
-    /// Only its second half completes a migration.
-    fn of_operation(operation: &str) -> Option<Self> {
-        Some(match operation {
-            "start" => Self::Start,
-            "stop" => Self::Stop,
-            "promote" => Self::Promote,
-            "demote" => Self::Demote,
-            "migrate_from" => Self::Migrate,
-            _ => return None,
-        })
-    }
-
-    fn of_fencing(action: &str) -> Self {
-        if action.eq_ignore_ascii_case("on") { Self::Unfence } else { Self::Fence }
-    }
 }
 
 impl Observer for Recorder<'_> {

@@ -10,13 +10,16 @@ mod failed_stops;
 mod faults;
 mod monitors;
 mod network;
+mod old_histories;
 mod outcome;
 mod pending;
 mod premises;
+mod remedies;
 pub(crate) mod roll;
 mod scenario;
 mod scope;
 mod services;
+pub(crate) mod situation;
 mod stability;
 mod verdict;
 
@@ -42,6 +45,9 @@ use environment::{Environment, cluster_nodes};
 use failed_stops::{Aftermath, FailedStops};
 use faults::Faults;
 use monitors::Unnoticed;
+#[cfg(feature = "check")]
+pub(crate) use premises::has_live_state;
+pub(crate) use remedies::AuditRemedy;
 use scope::{ExcerptScope, Scope};
 use services::Services;
 pub(crate) use services::service_of;
@@ -127,6 +133,7 @@ impl Audit {
     fn of(mut cib: Cib, mut settings: Settings, premises: &Premises, tickets: Vec<String>) -> Self {
         record_membership(&mut cib, &std::mem::take(&mut settings.membership));
         treat_heartbeat_scripts_as_lsb(&mut cib);
+        old_histories::drop_instance_numbers(&mut cib, &settings);
         let (mut environment, mut assumptions) = Environment::of(&cib, &settings, premises);
         assumptions.extend((!tickets.is_empty()).then_some(Assumption::Tickets(tickets)));
         let mut configuration = Configuration::read(&cib, &settings);

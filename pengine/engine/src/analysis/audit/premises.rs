@@ -178,7 +178,7 @@ impl Premises {
 }
 
 /// Whether any agent has ever reported to this CIB.
-pub(super) fn has_live_state(cib: &Cib) -> bool {
+pub(crate) fn has_live_state(cib: &Cib) -> bool {
     cib.section("status").is_some_and(|status| status.descendants().any(|element| element.name() == "lrm_resource"))
 }
 

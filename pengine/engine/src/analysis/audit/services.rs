@@ -4,8 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::fence_devices::CALLER_DEVICE;
+use crate::analysis::outcome::{is_disabled, needs_primary, serves};
 use crate::cib::Cib;
-use crate::model::{CloneConfig, Cluster, NodeId, ResourceId, Role, Settings};
+use crate::model::{Cluster, NodeId, ResourceId, Role, Settings};
 use crate::schedule::Snapshot;
 
 /// The services of a cluster with the nodes that they are active on.
@@ -43,8 +44,7 @@ impl Services {
             if cluster[leaf].is_connection {
                 services.connections.insert(cluster[leaf].id.clone());
             }
-            let stays_unpromoted = || cluster[leaf].meta("target-role").and_then(Role::parse) == Some(Role::Unpromoted);
-            if promotable_clone(cluster, leaf).is_some_and(|clone| clone.promoted_max > 0) && !stays_unpromoted() {
+            if needs_primary(cluster, leaf) {
                 services.promotable.insert(service.to_owned());
             }
             let places = services.places.entry(service.to_owned()).or_default();
@@ -106,24 +106,9 @@ impl Services {
     }
 }
 
-/// Whether an active primitive does its work on a node. It goes on with that while an online node waits for its fencing.
-fn serves(cluster: &Cluster, leaf: ResourceId, node: NodeId) -> bool {
-    if !cluster[node].is_remote_kind() {
-        return cluster[node].online && !(cluster[node].unclean && cluster[leaf].failed);
-    }
-    let has_host = |launcher: ResourceId| cluster[launcher].active_on.iter().any(|&host| cluster[host].online);
-    cluster[node].is_online_clean() && cluster.launcher_of(node).is_none_or(has_host)
-}
-
-/// The promotable clone that a primitive is in.
-pub(super) fn promotable_clone(cluster: &Cluster, leaf: ResourceId) -> Option<&CloneConfig> {
-    cluster[cluster.top_of(leaf)].clone_config().filter(|_| cluster.is_promotable(leaf))
-}
-
 /// Whether somebody has stopped a primitive on purpose.
 fn is_switched_off(cluster: &Cluster, leaf: ResourceId) -> bool {
-    let is_off = |at: ResourceId| cluster[at].meta("target-role").is_some_and(|role| role.eq_ignore_ascii_case("stopped"));
-    cluster[leaf].active_on.is_empty() && cluster.ancestry(leaf).any(is_off)
+    cluster[leaf].active_on.is_empty() && is_disabled(cluster, leaf)
 }
 
 /// The configured primitives of a cluster. The device that stands for an embedder is none, because it never runs.

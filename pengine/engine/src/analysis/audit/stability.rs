@@ -54,6 +54,8 @@ pub(super) struct StableState {
     pub started: BTreeSet<(String, String)>,
     /// Services that were demoted, with their nodes.
     pub demoted: BTreeSet<(String, String)>,
+    /// Services that have migrated, with their new nodes.
+    pub migrated: BTreeSet<(String, String)>,
     /// Nodes whose connections were started.
     pub connected: BTreeSet<String>,
     /// Nodes that wait for a fencing that nobody can carry out.
@@ -64,8 +66,8 @@ pub(super) struct StableState {
 impl StableState {
     /// The state before any transition.
     pub fn new(end: End) -> Self {
-        let (stopped, started, demoted, connected, unfenced, locks) = Default::default();
-        Self { end, rounds: 0, stopped, started, demoted, connected, unfenced, locks }
+        let (stopped, started, demoted, migrated, connected, unfenced, locks) = Default::default();
+        Self { end, rounds: 0, stopped, started, demoted, migrated, connected, unfenced, locks }
     }
 
     /// Whether the cluster has done what repairs a failed service on its node.
@@ -88,6 +90,7 @@ impl StableState {
                 "stop" => self.stopped.insert((service, node.into())),
                 "start" => self.started.insert((service, node.into())),
                 "demote" => self.demoted.insert((service, node.into())),
+                "migrate_from" => self.migrated.insert((service, node.into())),
                 _ => continue,
             };
         }
@@ -383,7 +386,7 @@ mod tests {
 
     #[test]
     fn repeated_transitions_are_reported() {
-        // The simulation writes its results under another name, so the instance stays active forever.
+        // Nothing has dropped the number here, so the results go into another history, and the instance stays active forever.
         let stable = rest_with_history_of("d:0");
         let End::Cycle { rounds } = &stable.end else { panic!("{stable:?}") };
         assert!(rounds.iter().flatten().any(|action| action == "d:0_stop_0 on n1"), "{stable:?}");

@@ -6,7 +6,7 @@ use super::environment::{cluster_nodes, count_members};
 use super::outcome::ScenarioReport;
 use super::services::{leaves, service_of};
 use super::stability::StableState;
-use super::{Assumption, Audit, AuditReport, Caveat, Scenario};
+use super::{Assumption, Audit, AuditRemedy, AuditReport, Caveat, Scenario};
 use crate::analysis::blocked::Blocker;
 use crate::analysis::explain::{Chain, Effect, Fact, NodeEvent, Subject, chains};
 use crate::analysis::fencing::callers;
@@ -46,6 +46,9 @@ pub struct Verdict {
     pub without_fencing: bool,
     /// What the audit has assumed.
     pub assumptions: Vec<Assumption>,
+    /// What helps against the first findings.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub(crate) remedies: Vec<AuditRemedy>,
 }
 
 /// A scenario in which services go on running that the cluster wants to stop.
@@ -129,7 +132,15 @@ impl Audit {
         let idle: Vec<&String> = unpromoted.iter().chain(&report.stopped).collect();
         let idle_causes = if idle.is_empty() { Vec::new() } else { self.causes(&self.cib, &self.stable, &idle, None) };
         let weak = weak_scenarios(&report).into_iter().enumerate();
-        let weak_points = weak.map(|(number, at)| self.weak_point(at, number < EXPLAINED)).collect();
+        let weak_points: Vec<WeakPoint> = weak.map(|(number, at)| self.weak_point(at, number < EXPLAINED)).collect();
+        // Each search tries several changes, so only the first finding of each sort gets one.
+        let first = weak_points.iter().find(|point| matches!(point.causes[..], [Cause::Decision(_), ..]));
+        let of_failure = first.and_then(|WeakPoint { scenario, lost, demoted, causes }| {
+            self.simulate_and(scenario, |cib, _| {
+                self.remedy(cib, &Vec::from_iter(demoted.iter().chain(lost)), causes, Some(scenario))
+            })
+        });
+        let remedies = self.remedy(&self.cib, &idle, &idle_causes, None).into_iter().chain(of_failure).collect();
         let sound = anything_runs && unpromoted.is_empty() && report.passes();
         Verdict {
             sound,
@@ -139,6 +150,7 @@ impl Audit {
             unpromoted,
             idle_causes,
             weak_points,
+            remedies,
             warnings: self.caveats.clone(),
             without_fencing: self.assumptions.contains(&Assumption::LostNodesAreOff),
             assumptions: self.assumptions.clone(),

@@ -18,6 +18,12 @@ pub fn failed_promotions(cib: &Cib, settings: &Settings) -> Places {
     in_cluster(cib, &Snapshot::read(cib, settings).run.cluster)
 }
 
+/// Whether an attribute remembers a failed promotion. That is much quicker to find out than whether it still counts.
+#[must_use]
+pub fn remembers_failed_promotion(cib: &Cib) -> bool {
+    node_states(cib).flat_map(promotion_failure_times).next().is_some()
+}
+
 /// The attribute with the time of a failed promotion, unless that has expired. It must stay when the scheduler clears the
 /// failures for other parameters or a restart: neither shows that the node can be promoted now.
 #[must_use]

@@ -17,7 +17,7 @@ mod second_primaries;
 mod step;
 mod surplus_primaries;
 
-pub use failed_promotions::{failed_promotions, lasting_failure};
+pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed_promotion};
 pub use idle_remotes::Idleness;
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;

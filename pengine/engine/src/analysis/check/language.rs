@@ -18,7 +18,7 @@ pub fn check_language(text: &str, now: i64) -> Result<Findings, Vec<LanguageErro
     // The elements of the CIB know which word they come from, and the XML has them in the same order.
     let places: Vec<Option<usize>> = cib.root().descendants().map(ElementRef::position).collect();
     let starts = element_starts(&xml).unwrap_or_default();
-    let lines: Vec<usize> = std::iter::once(0).chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect();
+    let lines = line_starts(text);
     let to_text = |place: &mut Place| {
         let element = starts.partition_point(|&start| start <= place.span.start).saturating_sub(1);
         let at = places.get(..=element).unwrap_or_default().iter().rev().find_map(|place| *place).unwrap_or(0);
@@ -36,6 +36,19 @@ pub fn check_language(text: &str, now: i64) -> Result<Findings, Vec<LanguageErro
 fn element_starts(xml: &str) -> Result<Vec<usize>, CibError> {
     let document = parse_document(xml)?;
     Ok(document.descendants().filter(roxmltree::Node::is_element).map(|element| element.range().start).collect())
+}
+
+impl Place {
+    /// The place of the word that begins at a byte of a text.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_word(text: &str, start: usize) -> Self {
+        place_of_word(text, &line_starts(text), start)
+    }
+}
+
+fn line_starts(text: &str) -> Vec<usize> {
+    std::iter::once(0).chain(text.match_indices('\n').map(|(at, _)| at + 1)).collect()
 }
 
 fn place_of_word(text: &str, lines: &[usize], start: usize) -> Place {

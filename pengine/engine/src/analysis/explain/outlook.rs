@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Doubt, Doubts, Explanation, Part, ResourceKind, Troubles, Verdict, Wait};
+use crate::analysis::outcome::{EffectKind, Outcome};
 use crate::model::Role;
 
 /// What a diagnosis knows about a resource beyond its explanation.
@@ -85,6 +86,24 @@ pub(crate) enum Proviso<'e> {
     Fencing(Vec<&'e String>),
     EndOfMaintenance(Vec<&'e String>),
     Connection(Vec<&'e String>),
+}
+
+impl Outlook<'_> {
+    /// Whether it leaves out a planned stop, move or change of the primary.
+    pub fn omits(&self, planned: &Outcome) -> bool {
+        planned.effects.iter().any(|effect| {
+            !matches!(
+                (effect.kind, &self.next),
+                (EffectKind::Start | EffectKind::Reload, _)
+                    | (EffectKind::Stop, Some(Next::Stops | Next::StopsAndCannotStart))
+                    | (EffectKind::Move, Some(Next::Moves(_)))
+                    | (EffectKind::Migrate, Some(Next::Migrates(_)))
+                    | (EffectKind::Restart, Some(Next::RestartsThere | Next::Restarts { is_whole: true }))
+                    | (EffectKind::Promote, Some(Next::Promoted(_) | Next::ChangesRole(_)))
+                    | (EffectKind::Demote, Some(Next::Demoted(_) | Next::ChangesRole(_)))
+            )
+        })
+    }
 }
 
 impl<'e> Proviso<'e> {

@@ -94,7 +94,7 @@ pub enum CauseKind {
     Failures,
     /// `resource-discovery` allows other nodes only.
     ExclusiveDiscovery,
-    /// The node is a remote node, which can't run remote connections itself.
+    /// The node is a remote node, which can't run remote connections itself. With an id, the resource must run inside that container.
     NestedRemote,
     /// It has to be stopped, because of its `target-role` or because there is no quorum.
     TargetRole,
@@ -118,6 +118,7 @@ impl ContributionNote {
             }
             Cause::Colocation { via, with } => (CauseKind::Colocation, Some(&cluster[via].id), Some((via, with))),
             Cause::Ticket(id) => (CauseKind::Ticket, Some(&cluster[id].id), None),
+            Cause::Container(launcher) => (CauseKind::NestedRemote, Some(&cluster[launcher].id), None),
             other => (kind_of(other), None, None),
         };
         Self {
@@ -165,7 +166,7 @@ fn kind_of(cause: Cause) -> CauseKind {
         Cause::Stickiness => CauseKind::Stickiness,
         Cause::MigrationThreshold => CauseKind::Failures,
         Cause::ExclusiveDiscovery => CauseKind::ExclusiveDiscovery,
-        Cause::NestedRemote => CauseKind::NestedRemote,
+        Cause::NestedRemote | Cause::Container(_) => CauseKind::NestedRemote,
         Cause::TargetRole => CauseKind::TargetRole,
         Cause::Utilization => CauseKind::Utilization,
         Cause::Colocation { .. } => CauseKind::Colocation,

@@ -73,7 +73,7 @@ fn action(act: Act) -> Option<&'static str> {
         Act::Stop => Some("stop"),
         Act::Promote => Some("promote"),
         Act::Demote => Some("demote"),
-        Act::Fence | Act::Unfence => None,
+        Act::Fence | Act::Unfence | Act::Reload => None,
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::ties::{Ties, ids_in};
 use super::{Act, Aim, Course, Step};
-use crate::analysis::explain::{Measure, ValueList};
+use crate::analysis::explain::{Change, Measure, ValueList};
 use crate::cib::{ElementRef, HealthWords, Score, Tie, TieKind};
 use crate::model::Role;
 
@@ -26,6 +26,17 @@ pub(super) fn loosens(ties: &Ties<'_>, step: &Measure) -> bool {
         }
         _ => false,
     }
+}
+
+/// Whether a change edits or removes an order or a colocation, or loosens a group.
+pub(super) fn changes_dependency(ties: &Ties<'_>, step: &Measure) -> bool {
+    let (Measure::SetValue { owner: id, list: ValueList::Own, .. }
+    | Measure::Change { change: Change::Remove { constraint: id } }) = step
+    else {
+        return loosens(ties, step);
+    };
+    let dependencies = ties.constraints.iter().filter(|at| matches!(at.name(), "rsc_order" | "rsc_colocation"));
+    dependencies.flat_map(|constraint| constraint.descendants()).any(|part| part.id() == Some(id))
 }
 
 fn is_infinite(score: &str) -> bool {

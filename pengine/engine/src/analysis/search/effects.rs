@@ -58,7 +58,7 @@ impl SideEffect {
     }
 
     /// Whether a service or its primary is lost.
-    pub(super) fn is_loss(&self) -> bool {
+    pub(crate) fn is_loss(&self) -> bool {
         matches!(self, Self::Stop { .. } | Self::Demote { .. })
     }
 }

@@ -65,6 +65,12 @@ fn of_step(ties: &Ties<'_>, step: &Measure) -> Option<Danger> {
         Measure::SetValue { owner, list: ValueList::Own, name, value } => {
             let has_it = |constraint: &&ElementRef<'_>| constraint.descendants().any(|part| part.id() == Some(owner));
             let constraint = *ties.constraints.iter().find(has_it)?;
+            if matches!(constraint.attr(name), Some("Promoted" | "Master"))
+                && (&**name, value.as_deref()) == ("with-rsc-role", Some("Unpromoted"))
+            {
+                let wants_distance = ties.aims.iter().any(|aim| matches!(aim, Aim::Together { is_wanted: false, .. }));
+                return (!wants_distance).then_some(Danger::NoPrimary);
+            }
             let is_correction = constraint
                 .attr(name)
                 .is_some_and(|old| names_in(constraint).any(|name| name == old) && ties.resource(old).is_none());

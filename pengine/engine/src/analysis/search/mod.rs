@@ -20,7 +20,8 @@ mod ties;
 mod trials;
 mod wish;
 
-pub use super::audit::course::{Act, Course, Events, Hold, Places, Step};
+pub use super::audit::course::{Course, Events, Hold, Places};
+pub use super::outcome::{Act, Step};
 pub use effects::SideEffect;
 pub use harm::Danger;
 pub(crate) use wish::{Wish, remedies};
@@ -31,7 +32,7 @@ use super::simulate::SimulateError;
 use crate::cib::Cib;
 use crate::model::Settings;
 #[cfg(feature = "check")]
-pub(crate) use question::{Outcome, search};
+pub(crate) use question::{SearchResult, search};
 
 /// What somebody expects of a cluster.
 pub trait Expectations {

@@ -3,7 +3,10 @@
 use super::ties::Ties;
 use super::trials::{Breadth, Trials};
 use super::{Effort, Events, Expectations, Future, Miss, Solution, additions, corrections, repairs, settings};
+use crate::analysis::audit::has_live_state;
+use crate::analysis::audit::situation::settled;
 use crate::analysis::explain::{Chain, Hint, Observation, Subject, Wait, chains, hints_about, observations_about, unfenceable};
+use crate::analysis::outcome::{Outcome, State};
 use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
 use crate::model::Settings;
@@ -14,7 +17,9 @@ const EXPLAINED: usize = 3;
 
 /// The result of a search.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Outcome {
+pub(crate) struct SearchResult {
+    /// What the cluster does without a change.
+    pub outcome: Outcome,
     pub misses: Vec<Miss>,
     /// The cluster has no quorum in the end.
     pub lacks_quorum: bool,
@@ -35,13 +40,18 @@ pub(crate) fn search(
     events: &Events,
     expectations: &dyn Expectations,
     progress: &mut dyn FnMut(usize, usize),
-) -> Result<Outcome, SimulateError> {
+) -> Result<SearchResult, SimulateError> {
     let settings = &Settings { keep_causes: false, keep_scores: false, ..settings.clone() };
+    // Otherwise a change could seem to help only because the first start then avoids the node that fails.
+    let started = (events.change_state() && !has_live_state(cib)).then(|| settled(cib.clone(), settings, events)).transpose()?;
+    let cib = started.as_ref().unwrap_or(cib);
     let (future, end) = Future::of(cib.clone(), settings, events)?;
+    let after = State::of(&end, settings).knowing_off(&events.injections.node_fail);
+    let outcome = Outcome::between(&State::of(cib, settings), &after, &future.course.steps);
     let misses = expectations.misses(&future);
     let lacks_quorum = !future.course.has_quorum;
     if misses.is_empty() {
-        return Ok(Outcome { lacks_quorum, ..Outcome::default() });
+        return Ok(SearchResult { outcome, lacks_quorum, ..SearchResult::default() });
     }
     let start = &future.start.cib;
     let read = Snapshot::read(start, settings).run;
@@ -59,7 +69,7 @@ pub(crate) fn search(
     let observations =
         subjects.first().map(|subject| observations_about(start, settings, subject, &obstacles)).unwrap_or_default();
     let waits = unfenceable(&end, settings, &future.course.unfenced);
-    Ok(Outcome { misses, lacks_quorum, obstacles, waits, hints, observations, solutions, effort })
+    Ok(SearchResult { outcome, misses, lacks_quorum, obstacles, waits, hints, observations, solutions, effort })
 }
 
 fn obstacles(cib: &Cib, settings: &Settings, ties: &Ties<'_>, subjects: &[&str]) -> Vec<Chain> {

@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use super::blame::is_blamed;
 use super::candidate::{Candidate, Kind};
-use super::dependencies::loosens;
+use super::dependencies::{changes_dependency, loosens};
 use super::effects::{SideEffect, loses_subject, side_effects};
 use super::harm::danger;
 use super::ties::Ties;
 use super::{Course, Effort, Events, Expectations, Future, Solution};
+use crate::analysis::audit::situation::settled;
 use crate::analysis::explain::{Chain, Condition, Measure, Spot};
-use crate::cib::Cib;
+use crate::cib::{Cib, NoQuorumPolicy};
 use crate::model::Settings;
 
 /// How many solutions are offered.
@@ -201,6 +202,17 @@ impl Trials<'_> {
         false
     }
 
+    /// People make a change long before the failure that they ask about, and the cluster may have moved resources by then.
+    fn holds_when_made_earlier(&self, cib: &Cib, measure: &Measure) -> bool {
+        if self.events.injections.node_fail.is_empty() {
+            return true;
+        }
+        let mut changed = cib.clone();
+        measure.apply(&mut changed, self.ties.cluster);
+        let future = settled(changed, self.settings, self.events).and_then(|cib| Future::of(cib, self.settings, self.events));
+        future.is_ok_and(|(future, _)| self.expectations.misses(&future).is_empty())
+    }
+
     /// Fails with whether the candidate has any effect.
     fn try_on(&self, bench: Bench<'_>, candidate: &Candidate) -> Result<Hit, bool> {
         let (mut changed, measure) = (bench.cib.clone(), &candidate.measure);
@@ -211,7 +223,11 @@ impl Trials<'_> {
         if (bench.course.is_settled && !course.is_settled) || !self.expectations.misses(&future).is_empty() {
             return Err(course != bench.course);
         }
-        if loses_subject(bench.course, course, self.ties) {
+        // In a cluster that can't act, another dependency only changes which resources happen to be stuck.
+        let is_stuck = !course.unfenced.is_empty()
+            || (!course.has_quorum && self.ties.cluster.options.no_quorum_policy != NoQuorumPolicy::Ignore);
+        let evades = is_stuck && measure.steps().iter().any(|step| changes_dependency(self.ties, step));
+        if evades || loses_subject(bench.course, course, self.ties) || !self.holds_when_made_earlier(bench.cib, measure) {
             return Err(false);
         }
         let loosens = measure.steps().iter().any(|step| loosens(self.ties, step));

@@ -1,5 +1,7 @@
 //! Shows the verdict of an audit. For a healthy cluster of any size it fits one screen.
 
+use std::collections::BTreeSet;
+
 use crate::analysis::audit::{Assumption, Cause, End, Scenario, ScenarioReport, Verdict, WeakPoint};
 use crate::analysis::explain::{Chain, Fact};
 use crate::report::Page;
@@ -79,6 +81,13 @@ impl Verdict {
     fn page(&self, shown: usize) -> Page {
         let mut page = Page::new(false);
         page.line(self.headline());
+        let losses = self.weak_points.iter().flat_map(|point| point.demoted.iter().chain(&point.lost));
+        let mut named = BTreeSet::new();
+        let affected = self.unpromoted.iter().chain(&self.report.stopped).chain(losses).filter(|name| named.insert(*name));
+        let affected: Vec<String> = affected.cloned().collect();
+        if !affected.is_empty() {
+            page.line(format_args!("This affects {}.", listed(&affected, "resources")));
+        }
         let (points, others) = self.weak_points.split_at(shown.min(self.weak_points.len()));
         section(&mut page, "Single points of failure", points, |page, point| write_causes(page, &point.to_text(), &point.causes));
         if !others.is_empty() {
@@ -87,6 +96,7 @@ impl Verdict {
         if let Some(idle) = losses_text(&self.report.stopped, self.idle_words(), &self.unpromoted) {
             section(&mut page, "Even if nothing happens", &[idle], |page, idle| write_causes(page, idle, &self.idle_causes));
         }
+        section(&mut page, "What helps", &self.remedies, |page, remedy| page.item(remedy));
         let ends = self.report.scenarios.iter().map(|at| (scenario_text(&at.scenario), &at.end));
         let ends = std::iter::once(("without any failure".to_owned(), &self.report.start)).chain(ends);
         let restless =

@@ -6,6 +6,8 @@ use crate::analysis::audit::{Assumption, Cause, Caveat, End, Scenario};
 use crate::analysis::explain::Chain;
 use crate::analysis::fencing::{MISSING_WATCHDOG, unusable_device_text};
 use crate::report::explain::chain_passages;
+use crate::report::lists;
+use crate::report::passage::Item;
 
 /// How many entries a shortened list has.
 const SHOWN: usize = 10;
@@ -49,9 +51,15 @@ pub fn scenario_text(scenario: &Scenario) -> String {
 pub(super) fn cycle_of(end: &End) -> Vec<String> {
     match end {
         End::Settled => Vec::new(),
-        End::Cycle { rounds } => {
-            rounds.iter().map(|actions| format!("the cluster plans {} again and again", actions.join(" and "))).collect()
-        }
+        End::Cycle { rounds } => rounds
+            .iter()
+            .map(|actions| {
+                format!(
+                    "the cluster plans {} again and again",
+                    lists::listed(&Vec::from_iter(actions.iter().map(String::as_str)))
+                )
+            })
+            .collect(),
         End::Unsettled => vec!["the cluster keeps scheduling new actions".to_owned()],
         End::Broken { problem } => vec![problem.clone()],
     }
@@ -145,8 +153,12 @@ impl Cause {
 /// What `explain` says about some chains, with one text for each fact.
 fn fact_sentences(chains: &[Chain]) -> Vec<String> {
     let told = chain_passages(chains).into_iter().take(TOLD_FACTS).map(|passage| {
-        let items: Vec<String> = passage.items.iter().map(ToString::to_string).collect();
-        if items.is_empty() { passage.text } else { format!("{}; {}.", passage.text.trim_end_matches('.'), items.join("; ")) }
+        let items: Vec<String> = passage.items.iter().map(Item::to_line).collect();
+        if items.is_empty() {
+            passage.text
+        } else {
+            format!("{}; {}.", passage.text.trim_end_matches(['.', ':']), items.join("; "))
+        }
     });
     let others: Vec<String> = Chain::summaries(chains).into_iter().skip(TOLD_FACTS).collect();
     told.chain((!others.is_empty()).then(|| format!("Further causes: {}.", shortened(others, "causes").join("; ")))).collect()
@@ -245,4 +257,4 @@ macro_rules! serialize_as_text {
 }
 
 #[cfg(feature = "serde")]
-serialize_as_text!(Cause, Caveat, Assumption);
+serialize_as_text!(Cause, Caveat, Assumption, crate::analysis::audit::AuditRemedy);

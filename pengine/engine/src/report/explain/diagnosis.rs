@@ -6,6 +6,7 @@ use crate::analysis::explain::{
 };
 use crate::cib::Score;
 use crate::model::{PrintedKey, Role};
+use crate::report::outcome::Tense;
 use crate::report::passage::{Item, Passage, PassageKind, Topic, page_of};
 
 use super::advice::{advice, unblocking};
@@ -114,7 +115,7 @@ impl Diagnosis {
     #[must_use]
     pub fn passages_by_topic(&self) -> Vec<(Topic, Passage)> {
         if let Some((events, remedies)) = without_coordinator(&self.explanation.resource, &self.observations, self.tool) {
-            let events = events.into_iter().map(|passage| (Topic::Events, passage));
+            let events = headed(1, events);
             return events.chain(remedies.map(|passage| (Topic::Remedies, passage))).collect();
         }
         // What holds for other resources, too, must not look like a setting of this one.
@@ -122,7 +123,23 @@ impl Diagnosis {
         let is_general = matches!(cause, Some(MainCause::NoFenceDevice | MainCause::MaintenanceMode | MainCause::Held { .. }));
         let caveats = Caveats { doubts: &self.doubts, troubles: &self.troubles, waits: &self.waits };
         let mut passages = Vec::from_iter(awaited_daemons_passage(&self.troubles.awaited));
-        passages.push(Passage::new(PassageKind::Sentence, self.explanation.headline(!is_general, caveats)));
+        let (outlook, mut lines) = (self.explanation.outlook(caveats), vec![self.explanation.headline(!is_general, caveats)]);
+        if outlook.omits(&self.planned) {
+            let plan = self.planned.to_text(Tense::Future);
+            // What may not come true must not be the first thing that people read.
+            if self.waits.iter().any(|wait| matches!(wait, Wait::Fencing { obstacles: Some(_), .. }))
+                || outlook.proviso.is_some()
+                || !self.troubles.unfenced.is_empty()
+            {
+                lines.push(format!("This is planned, but has to wait: {plan}"));
+            } else {
+                lines.insert(0, plan);
+            }
+        }
+        passages.extend(
+            [PassageKind::Sentence, PassageKind::Sequel].into_iter().zip(lines).map(|(kind, line)| Passage::new(kind, line)),
+        );
+        let headlines = passages.len();
         passages.extend(self.implied_by.iter().map(|bundle| {
             let clone = &self.explanation.resource;
             Passage::new(
@@ -140,7 +157,7 @@ impl Diagnosis {
         };
         passages.extend(self.answer.iter().filter(|answer| !is_said(answer)).flat_map(|answer| answer.passages(is_explained)));
         passages.extend(self.observations.iter().flat_map(Observation::passages));
-        let mut passages: Vec<_> = passages.into_iter().map(|passage| (Topic::Events, passage)).collect();
+        let mut passages: Vec<_> = headed(headlines, passages).collect();
         // Each remedy would end the maintenance, which is not safe before the remote nodes can be reached.
         let remedies = if self.troubles.unconnected.is_empty() { self.what_helps() } else { Vec::new() };
         let has_remedy = !remedies.is_empty()
@@ -330,4 +347,9 @@ fn step_text(action: &ActionNote) -> String {
     };
     let node = action.node.as_ref().map_or_else(String::new, |node| format!(" on {node}"));
     format!("{} {what}{node}", key.resource)
+}
+
+/// The passages about what happens, of which the first ones are the headline.
+fn headed(headlines: usize, passages: Vec<Passage>) -> impl Iterator<Item = (Topic, Passage)> {
+    std::iter::repeat_n(Topic::Headline, headlines).chain(std::iter::repeat(Topic::Events)).zip(passages)
 }

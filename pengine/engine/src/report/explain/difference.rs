@@ -11,13 +11,17 @@ use super::text_of;
 use super::words::{condition_text, contribution_text};
 
 impl ClusterDifference {
+    /// Whether the nodes, the scores and the plans are the same.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.nodes.is_empty() && self.resources.is_empty() && self.only_first.is_empty() && self.only_second.is_empty()
+    }
+
     /// The difference as readable text.
     #[must_use]
     pub fn to_text(&self) -> String {
         let mut page = Page::new(false);
-        let same =
-            self.nodes.is_empty() && self.resources.is_empty() && self.only_first.is_empty() && self.only_second.is_empty();
-        page.line(if same { "Nothing differs." } else { "From the first snapshot to the second:" });
+        page.line(if self.is_empty() { "Nothing differs." } else { "From the first snapshot to the second:" });
         section(&mut page, "Nodes", &self.nodes, |page, at| {
             let word = |condition: Option<NodeCondition>| condition.map_or("unknown", condition_text);
             page.item(format_args!("{}: {} -> {}", at.node, word(at.first), word(at.second)));

@@ -1,13 +1,15 @@
 //! The texts for what an administrator can do, with the commands.
 
+use crate::analysis::audit::AuditRemedy;
 use crate::analysis::explain::{
     Answer, Bond, Change, Condition, DRBD_CONSTRAINT, Explanation, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle,
     Obstacle, Part, PromotionNote, Remedy, ResourceKind, Spot, Tool,
 };
-use crate::analysis::search::{SideEffect, Wish};
+use crate::analysis::search::{SideEffect, Solution, Wish};
 use crate::cib::Score;
 use crate::model::Role;
 use crate::report::passage::Item;
+use crate::report::scenario_text;
 
 use super::commands::{AND, commands, list_devices, refresh, set_attribute};
 use super::words::{change_text, names_text, place_text};
@@ -97,10 +99,26 @@ pub(super) fn remedy_item(remedy: &Remedy, explained: &Explanation, tool: Tool) 
     Item::Remedy { condition, measure: remedy.measure.clone(), instruction, effect: format!("then {effect}{group}{also}") }
 }
 
+impl std::fmt::Display for AuditRemedy {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let Self { solution: Solution { measure, spots, condition, also, effects, .. }, tool, service, scenario } = self;
+        let instruction = commands(*tool, measure, spots, AND).unwrap_or_else(|| measure_text(measure));
+        let gain = match scenario {
+            Some(scenario) => format!("{service} survives if {}", scenario_text(scenario)),
+            None => effects.first().map_or_else(|| format!("{service} runs"), next_text),
+        };
+        let also = side_effects_text(also, measure).map_or_else(String::new, |text| format!("; {text}"));
+        write!(out, "{}{instruction} -> then {gain}{also}", condition.map_or("", condition_text))
+    }
+}
+
 /// What a measure does to other resources, if anything.
 pub(super) fn side_effects_text(effects: &[SideEffect], measure: &Measure) -> Option<String> {
-    let more = effects.len().checked_sub(SHOWN_EFFECTS).filter(|&more| more > 0).map(|more| format!("{more} more change"));
-    let texts: Vec<String> = effects.iter().take(SHOWN_EFFECTS).map(|effect| effect_text(effect, measure)).chain(more).collect();
+    let (losses, others): (Vec<&SideEffect>, Vec<&SideEffect>) = effects.iter().partition(|effect| effect.is_loss());
+    let shown = SHOWN_EFFECTS.max(losses.len());
+    let more = effects.len().checked_sub(shown).filter(|&more| more > 0).map(|more| format!("{more} more change"));
+    let texts: Vec<String> =
+        losses.iter().chain(&others).take(shown).map(|effect| effect_text(effect, measure)).chain(more).collect();
     (!texts.is_empty()).then(|| format!("also {}", texts.join("; ")))
 }
 

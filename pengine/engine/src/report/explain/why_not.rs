@@ -7,11 +7,13 @@ use super::remedy::{condition_text, measure_text, side_effects_text};
 use super::text_of;
 use super::words::names_text;
 use crate::analysis::explain::{Chain, Condition, FORMAT, Hint, Measure, NodeVerdict, Observation, Tool, Wait};
+use crate::analysis::outcome::Outcome;
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
 use crate::analysis::search::{self, Danger, Effort, Events, Expectations, SideEffect};
 use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
 use crate::model::Settings;
+use crate::report::outcome::Tense;
 use crate::report::passage::{Item, Passage, PassageKind, page_of};
 
 /// What stands between two commands. Programs read it in JSON, so it is not the separator of a shell.
@@ -28,6 +30,9 @@ pub struct WhyNot {
     pub holds: bool,
     /// The expectations in their order.
     pub expectations: Vec<Judged>,
+    /// What the cluster does without a change.
+    #[doc(hidden)]
+    pub outcome: Outcome,
     /// The facts that lead to what the cluster does instead.
     pub obstacles: Vec<Chain>,
     /// What is for and against the node that was asked about, and after it those that the resource gets instead. Only the controller's
@@ -94,7 +99,7 @@ impl WhyNot {
         tool: Tool,
         progress: &mut dyn FnMut(usize, usize),
     ) -> Result<Self, SimulateError> {
-        let search::Outcome { misses, lacks_quorum, obstacles, waits, hints, observations, solutions, effort } =
+        let search::SearchResult { outcome, misses, lacks_quorum, obstacles, waits, hints, observations, solutions, effort } =
             search::search(cib, settings, events, expectations, progress)?;
         let judged = |(index, text): (usize, &&str)| Judged {
             text: (*text).to_owned(),
@@ -112,6 +117,7 @@ impl WhyNot {
         let assumes_fenced = nodes_with_attribute(cib, FAILED_FENCING).into_iter().collect();
         Ok(Self {
             format: FORMAT,
+            outcome,
             holds: misses.is_empty(),
             expectations,
             obstacles,
@@ -134,14 +140,6 @@ impl WhyNot {
         text_of(page_of(&self.passages()))
     }
 
-    /// Only the solutions, as a paragraph for the end of another text. It is empty if there are none.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn advice(&self) -> String {
-        let list = Passage::list("What would make it run", self.solutions.iter().map(Solution::item));
-        list.map_or_else(String::new, |list| format!("\n{}", text_of(page_of(&[list]))))
-    }
-
     /// The parts of [`WhyNot::to_text`].
     #[doc(hidden)]
     #[must_use]
@@ -156,6 +154,9 @@ impl WhyNot {
         let warning = "However, the cluster would have no quorum. A resource may then be running only because the cluster \
             can't stop it yet.";
         passages.extend((self.holds && self.lacks_quorum).then(|| Passage::new(PassageKind::Sequel, warning.to_owned())));
+        if self.outcome.is_blocked() && !(self.holds && self.lacks_quorum) {
+            passages.push(Passage::new(PassageKind::Sequel, self.outcome.to_text(Tense::Future)));
+        }
         let mut obstacles = chain_passages(&self.obstacles);
         obstacles.first_mut().into_iter().for_each(|first| first.kind = PassageKind::Sentence);
         passages.extend(obstacles);

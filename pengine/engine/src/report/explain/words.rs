@@ -39,6 +39,7 @@ pub(super) fn contribution_text(note: &ContributionNote) -> String {
         CauseKind::Health => format!("the health of the node (node-health-strategy={id})"),
         CauseKind::Ticket => format!("the constraint {id} needs a ticket, and that ticket is either not granted or in standby"),
         CauseKind::Colocation => colocation_text(note, id),
+        CauseKind::NestedRemote if !id.is_empty() => format!("it must run inside {id} (container={id})"),
         CauseKind::BundleNode if !note.is_ban() => "this is the node inside its own container".to_owned(),
         other => plain_text(other).to_owned(),
     }

@@ -1,7 +1,10 @@
 //! A decision of a cluster: what it planned, what became of that, and why.
 
+use std::sync::Arc;
+
 use super::cause::Cause;
 use super::entry::HistoryEntry;
+use super::incident::Incident;
 use super::log::LogEntry;
 use super::moment::PlannedChange;
 use super::outcome::Outcome;
@@ -55,6 +58,10 @@ pub struct Decision {
     pub(super) chains: Vec<Chain>,
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
     pub(super) request: Option<Requested>,
+    /// The incident that it is a part of.
+    #[doc(hidden)]
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
+    pub incident: Option<Arc<Incident>>,
 }
 
 /// A planned change with its outcome. A [`HistoryEntry`] has no outcomes.
@@ -102,6 +109,7 @@ impl Decision {
             slowness: None,
             chains: Vec::new(),
             request: None,
+            incident: None,
         }
     }
 }

@@ -88,6 +88,16 @@ impl Inquiry<'_> {
         if let Some(before) = self.before {
             reasons.extend(self.recent(before, causes));
         }
+        // The missing transitions have dealt with all that had changed until then.
+        if let Some(until) = self.now.marks.missed_until {
+            let is_later = |cause: &Cause| match cause {
+                Cause::Failure { operation } => operation.last_change.is_some_and(|time| time > until),
+                _ => matches!(cause, Cause::Node { change: NodeChange::Lost, .. } | Cause::Quorum { .. }),
+            };
+            if reasons.iter().filter_map(Reason::cause).any(is_later) {
+                reasons.retain(|reason| reason.cause().is_none_or(is_later));
+            }
+        }
         let changes_configuration = |reason: &Reason| {
             matches!(reason, Reason::Change { cause: Cause::Configuration { .. }, bearing: Bearing::Recent, .. })
         };

@@ -1,12 +1,15 @@
 //! What a saved input says about how it came about. Only `pengined` notes more than the author.
 
 use std::collections::BTreeSet;
+use std::hash::{Hash as _, Hasher as _};
+
+use rustc_hash::FxHasher;
 
 use super::Requested;
 use super::cause::Author;
 use crate::analysis::careful::Policy;
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
-use crate::cib::Cib;
+use crate::cib::{Cib, ElementRef};
 
 #[derive(Debug, Clone)]
 pub(super) struct Marks {
@@ -31,6 +34,10 @@ pub(super) struct Marks {
     pub is_present: bool,
     /// The nodes that have joined since the input before, according to the action log.
     pub joined: BTreeSet<String>,
+    /// The time of the last transition since the input before whose own input is missing, according to the action log.
+    pub missed_until: Option<i64>,
+    /// It differs if the configuration does, apart from the nodes. Agents change their attributes all the time.
+    pub settings_digest: u64,
 }
 
 impl Marks {
@@ -49,10 +56,20 @@ impl Marks {
             transition: transition.filter(|id| !id.is_empty()).map(str::to_owned),
             is_present: false,
             joined: BTreeSet::new(),
+            missed_until: None,
+            settings_digest: settings_digest(cib),
         }
     }
 
     pub fn plans_only_probes(&self) -> bool {
         !self.crashed_daemons.is_empty() || self.is_probing_remotes
     }
+}
+
+fn settings_digest(cib: &Cib) -> u64 {
+    let sections =
+        cib.section("configuration").into_iter().flat_map(ElementRef::children).filter(|section| section.name() != "nodes");
+    let mut hasher = FxHasher::default();
+    sections.flat_map(ElementRef::descendants).flat_map(ElementRef::attributes).for_each(|pair| pair.hash(&mut hasher));
+    hasher.finish()
 }

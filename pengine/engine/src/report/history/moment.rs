@@ -13,6 +13,7 @@ use super::state::State;
 use super::steps::{Operation, Step, steps_of};
 use crate::agent::SecretNames;
 use crate::analysis::careful::Policy;
+use crate::analysis::outcome;
 use crate::analysis::reason::REQUESTED_RESTART;
 use crate::cib::{Cib, TimeZone};
 use crate::model::{Cluster, PrintedKey, Resource, ResourceId, Settings, Task};
@@ -30,6 +31,8 @@ pub struct Moment {
     /// The version of the CIB: `admin_epoch`, `epoch` and `num_updates`. It grows with each change.
     pub version: [i64; 3],
     pub(super) state: State,
+    /// Where the resources work.
+    pub(super) layout: outcome::State,
     pub(super) marks: Marks,
     pub(super) records: Records,
     /// The parameters that its history marks as private.
@@ -151,6 +154,7 @@ impl Moment {
     pub fn of(cib: &Cib, settings: &Settings) -> Self {
         let mut snapshot = Snapshot::read(cib, settings);
         let (status, marks) = (snapshot.status(), Marks::of(cib));
+        let layout = outcome::State::in_cluster(cib, &snapshot.run.cluster);
         let mut schedule = snapshot.schedule().under(Policy::named_in(cib));
         let state = State::of(cib, status, &schedule.run.cluster);
         let primitives = configured_primitives(&schedule.run.cluster);
@@ -163,6 +167,7 @@ impl Moment {
             changes: PlannedChange::all(&schedule.run.cluster, actions),
             version: ["admin_epoch", "epoch", "num_updates"].map(number),
             state,
+            layout,
             marks,
             records,
             secrets: SecretNames::default().with_history(cib.root()),

@@ -16,6 +16,7 @@ use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::{ChangeKind, CommandChange};
 use crate::report::document::{FailedAction, NodeVerb, PlannedAction, ResourceAction, Verb};
 use crate::report::operation_name;
+use crate::report::outcome::Tense;
 
 /// How many names a line shows before it only counts them.
 const SHOWN_NAMES: usize = 4;
@@ -47,17 +48,40 @@ impl Decisions {
     /// A line for each decision, behind its input and its time.
     #[must_use]
     pub fn to_text(&self, time_text: impl Fn(i64) -> String) -> String {
-        let width = self.transitions.iter().map(|decision| decision.input.len()).max().unwrap_or_default();
-        let mut text = String::new();
-        for decision in &self.transitions {
-            // Writing into a string can't fail.
-            let _ = writeln!(text, "{:>width$}  {}  {}", decision.input, time_text(decision.time), decision.to_line());
+        let width = self.input_width();
+        self.transitions.iter().map(|decision| decision.row(width, &time_text, &decision.to_line())).collect()
+    }
+
+    /// The same, with the outcome and the evidence of each failure before its decisions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_text_by_incident(&self, time_text: impl Fn(i64) -> String, clues: impl Fn(&[Decision]) -> Vec<String>) -> String {
+        let (width, mut text) = (self.input_width(), String::new());
+        for decisions in self.transitions.chunk_by(|one, next| one.incident == next.incident) {
+            if let [first @ Decision { incident: Some(incident), .. }, ..] = decisions
+                && incident.is_failure
+            {
+                let sentences = incident.outcome.sentences(Tense::Past);
+                if !sentences.is_empty() {
+                    text += &first.row(width, &time_text, &format!("Incident: {}", sentences.join(" ")));
+                    text.extend(clues(decisions).iter().map(|clue| format!("{:width$}    * {clue}\n", "")));
+                }
+            }
+            text.extend(decisions.iter().map(|decision| decision.row(width, &time_text, &decision.to_line())));
         }
         text
+    }
+
+    fn input_width(&self) -> usize {
+        self.transitions.iter().map(|decision| decision.input.len()).max().unwrap_or_default()
     }
 }
 
 impl Decision {
+    fn row(&self, width: usize, time_text: impl Fn(i64) -> String, text: &str) -> String {
+        format!("{:>width$}  {}  {text}\n", self.input, time_text(self.time))
+    }
+
     /// What was planned, what became of it, and why, in one line.
     #[must_use]
     pub fn to_line(&self) -> String {

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 use std::iter::successors;
+use std::sync::{Arc, OnceLock};
 
 use super::cause::causes;
 use super::decision::{Decision, FollowedChange, Selection};
 use super::facts::Facts;
+use super::incident::{Incident, OpenIncident};
 use super::inquiry::{Inquiry, is_event};
 use super::log::{ActionLog, LogEntry, LogEvent, Passage, TimeSpent};
 use super::moment::{Moment, PlannedChange};
@@ -24,6 +26,8 @@ pub struct Timeline {
     /// The marks of all inputs. The input that creates a resource has no history of it yet, so only later ones tell what is private.
     pub(super) secrets: SecretNames,
     log: ActionLog,
+    /// The incident of each place. They are found when the first decision needs them.
+    incidents: OnceLock<Vec<Arc<Incident>>>,
 }
 
 #[derive(Debug, Clone)]
@@ -57,7 +61,7 @@ impl Timeline {
             places.push(Place { name, moment, before, after: None });
         }
         let secrets = places.iter().fold(SecretNames::default(), |all, place| all.with_marks_of(&place.moment.secrets));
-        Self { places, secrets, log: ActionLog::default() }
+        Self { places, secrets, log: ActionLog::default(), incidents: OnceLock::new() }
     }
 
     /// Takes the outcomes of plans from a log, as far as it goes.
@@ -65,6 +69,10 @@ impl Timeline {
     #[must_use]
     pub fn with_log(mut self, log: ActionLog) -> Self {
         let times: Vec<i64> = self.places.iter().map(|place| place.moment.time).collect();
+        let saved: BTreeSet<String> = self.places.iter().filter_map(|place| place.moment.marks.transition.clone()).collect();
+        let is_missed =
+            |entry: &&LogEntry| matches!(&entry.event, LogEvent::Planned { transition } if !saved.contains(transition));
+        let missed: BTreeSet<i64> = log.entries().iter().filter(is_missed).map(|entry| entry.time).collect();
         for Place { moment, before, .. } in &mut self.places {
             let Some(&since) = before.and_then(|before| times.get(before)) else { continue };
             let is_join = |entry: &LogEntry| {
@@ -72,9 +80,10 @@ impl Timeline {
                     && since < entry.time
                     && entry.time <= moment.time
             };
+            moment.marks.missed_until = missed.range(..moment.time).next_back().copied().filter(|&time| time > since);
             moment.marks.joined = moment.node_names().filter(|node| log.of_node(node).any(is_join)).map(str::to_owned).collect();
         }
-        Self { log, ..self }
+        Self { log, incidents: OnceLock::new(), ..self }
     }
 
     /// All that was done, and all comings and goings that the log knows, the oldest first.
@@ -99,6 +108,21 @@ impl Timeline {
         let mut all: Vec<LogEntry> = inferred.chain(logged.cloned()).filter(is_wanted).collect();
         all.sort_by_key(|entry| entry.time);
         all
+    }
+
+    fn find_incidents(&self) -> Vec<Arc<Incident>> {
+        let (mut open, mut numbers): (Vec<OpenIncident<'_>>, Vec<usize>) = Default::default();
+        for (place, course) in self.places.iter().enumerate().filter_map(|(at, place)| Some((place, self.course(at)?))) {
+            let earlier = place.before.map(|before| numbers[before]);
+            let number = earlier.filter(|&number| open[number].goes_on_with(&place.moment)).unwrap_or(open.len());
+            if number == open.len() {
+                open.push(OpenIncident::begin(&place.name, &place.moment, earlier.map(|number| &open[number])));
+            }
+            open[number].add(&course);
+            numbers.push(number);
+        }
+        let incidents: Vec<Arc<Incident>> = open.iter().map(|incident| Arc::new(incident.finish())).collect();
+        numbers.into_iter().map(|number| Arc::clone(&incidents[number])).collect()
     }
 
     fn course(&self, at: usize) -> Option<Course<'_, impl Iterator<Item = &Moment> + Clone>> {
@@ -184,6 +208,7 @@ impl Timeline {
             slowness,
             chains: facts.leading,
             request: now.marks.request.clone(),
+            incident: self.incidents.get_or_init(|| self.find_incidents()).get(at).cloned(),
         })
     }
 

@@ -20,6 +20,7 @@ use crate::analysis::check::Findings;
 #[cfg(feature = "json")]
 use crate::analysis::explain::ScoreSheet;
 use crate::analysis::interruption::Interruption;
+use crate::analysis::outcome::{Groups, Outcome};
 use crate::transition::Transition;
 
 /// The style sheet.
@@ -43,16 +44,28 @@ pub const SCRIPT: &str = concat!(include_str!("filter.js"), include_str!("drawin
 /// Returns the section that says whether everything is well, and how much happens. It has the id `summary`.
 #[must_use]
 pub fn summary_section(report: &SimulationReport, found: &Findings) -> String {
-    summary_with_problems(report, found, &[])
+    // A report has only one transition.
+    let mut outcome = Outcome::of_plan(report.actions.iter().flatten(), Groups::default());
+    let outages = services::collect(report).into_iter().filter_map(|service| service.outage());
+    outcome.effects.splice(..0, outages);
+    summary_with_problems(&outcome, report, found, &[])
 }
 
-/// The same section, with a list of the problems that `pengine status` would name.
+/// The same section, with the outcome of all transitions and a list of the problems that `pengine status` would name.
 #[doc(hidden)]
 #[must_use]
-pub fn summary_with_problems(report: &SimulationReport, found: &Findings, named: &[String]) -> String {
+pub fn summary_with_problems(outcome: &Outcome, report: &SimulationReport, found: &Findings, named: &[String]) -> String {
     let maintenance = report.current_status.as_ref().is_some_and(|status| status.maintenance_mode);
-    summary::section(maintenance, failed(report).len(), &nodes::collect(report), &services::collect(report), found, named)
-        .into_string()
+    summary::section(
+        outcome,
+        maintenance,
+        failed(report).len(),
+        &nodes::collect(report),
+        &services::collect(report),
+        found,
+        named,
+    )
+    .into_string()
 }
 
 /// Returns the section with the operations that have failed, with the id `failures`. Without failures, it is empty.

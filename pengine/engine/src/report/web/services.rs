@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use crate::analysis::outcome::{Effect, EffectKind};
 use crate::report::document::{PlannedAction, PrimitiveStatus, ResourceAction, ResourceStatus, SimulationReport};
 
 /// The state of a service on each node where it is active.
@@ -29,14 +30,11 @@ impl Service<'_> {
         !self.actions.is_empty() || self.before != self.after
     }
 
-    /// Whether it should run after the transition, but doesn't.
-    pub(super) fn is_missing(&self) -> bool {
-        self.wanted && self.after.is_empty()
-    }
-
-    /// Whether it has a failure that the transition doesn't mend.
-    pub(super) fn stays_failed(&self) -> bool {
-        self.after.values().any(|&state| state == FAILED)
+    /// What it lacks after the transition.
+    pub(super) fn outage(&self) -> Option<Effect> {
+        let is_down = self.wanted && self.after.values().all(|&state| state == FAILED);
+        let kind = is_down.then_some(EffectKind::Down).or(self.loses_promotion().then_some(EffectKind::NoPrimary))?;
+        Some(Effect { is_old: is_down, ..Effect::new(kind, self.name) })
     }
 
     /// Whether it was promoted somewhere, and should be, but no longer is.

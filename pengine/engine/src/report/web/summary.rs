@@ -5,8 +5,11 @@ use std::collections::{BTreeSet, HashMap};
 use maud::{Markup, html};
 
 use crate::analysis::check::Findings;
+use crate::analysis::outcome::Outcome;
 use crate::model::Severity;
 use crate::report::document::Verb;
+use crate::report::lists::with_verb;
+use crate::report::outcome::Tense;
 
 use super::nodes::Node;
 use super::services::Service;
@@ -25,10 +28,9 @@ const VERBS: [(Verb, &str, &str); 10] = [
     (Verb::RePromote, "resource is promoted again", "resources are promoted again"),
 ];
 const ALWAYS_SHOWN: usize = 5;
-/// The headline names so many nodes or resources. More are counted.
-const MOST_NAMED: usize = 3;
 
 pub(super) fn section(
+    outcome: &Outcome,
     maintenance: bool,
     failed: usize,
     nodes: &[Node<'_>],
@@ -36,13 +38,12 @@ pub(super) fn section(
     found: &Findings,
     named: &[String],
 ) -> Markup {
-    let changes = nodes.iter().any(Node::changes) || services.iter().any(Service::changes);
-    let mut problems = problems(maintenance, failed, nodes, services);
+    let mut problems = problems(outcome, maintenance, failed, nodes, services);
     // Without a count, the worst problem itself is the headline.
-    let (worst, named) = named.split_at(usize::from(problems.is_empty() && !named.is_empty()));
-    problems.extend(worst.iter().cloned());
+    let (worst, named) = named.split_at(usize::from(problems.is_empty() && !outcome.is_alarming() && !named.is_empty()));
+    problems.extend(worst.iter().map(|problem| format!("{problem}.")));
     let mistakes = mistakes(found);
-    let (class, headline) = headline(&problems, mistakes, changes);
+    let (class, headline) = headline(outcome, &problems, mistakes);
     let numbers = services_by_verb(services);
     html! {
         section #summary {
@@ -89,46 +90,35 @@ fn mistakes(found: &Findings) -> usize {
     found.findings.iter().filter(|finding| finding.severity >= Severity::Warning).count()
 }
 
-/// Says what is wrong with the cluster itself.
-fn problems<'r>(maintenance: bool, failed: usize, nodes: &[Node<'r>], services: &[Service<'r>]) -> Vec<String> {
-    let node_names = |has: fn(&Node<'r>) -> bool| Vec::from_iter(nodes.iter().filter(|node| has(node)).map(|node| node.name));
-    let service_names = |has: fn(&Service<'r>) -> bool| {
-        Vec::from_iter(services.iter().filter(|service| has(service)).map(|service| service.name))
-    };
+/// What is wrong with the cluster itself, beyond the outcome.
+fn problems(outcome: &Outcome, maintenance: bool, failed: usize, nodes: &[Node<'_>], services: &[Service<'_>]) -> Vec<String> {
     let counted = |number: usize, one: &str, several: &str| match number {
         0 => None,
-        1 => Some(format!("One {one}")),
-        _ => Some(format!("{number} {several}")),
+        1 => Some(format!("One {one}.")),
+        _ => Some(format!("{number} {several}.")),
     };
+    let is_told = |name: &&str| outcome.fenced.iter().chain(&outcome.unfenced).any(|node| node == name);
+    let down = Vec::from_iter(nodes.iter().filter(|node| node.stays_down()).map(|node| node.name).filter(|name| !is_told(name)));
     let blocked = services.iter().flat_map(|service| &service.actions).filter(|action| action.blocked).count();
     let problems = [
-        maintenance.then(|| "The cluster is in maintenance mode".to_owned()),
-        statement(&node_names(Node::is_fenced), "nodes", ["has to be fenced", "have to be fenced"]),
-        statement(&node_names(Node::stays_down), "nodes", ["is down", "are down"]),
-        statement(&service_names(Service::is_missing), "resources", ["will not run", "will not run"]),
-        statement(&service_names(Service::stays_failed), "resources", ["stays failed", "stay failed"]),
-        statement(&service_names(Service::loses_promotion), "resources", ["loses its primary", "lose their primaries"]),
+        maintenance.then(|| "The cluster is in maintenance mode.".to_owned()),
+        (!down.is_empty()).then(|| with_verb(&down, "is offline.", "are offline.")),
         counted(failed, "operation has failed", "operations have failed"),
         counted(blocked, "planned action can't be done", "planned actions can't be done"),
     ];
     problems.into_iter().flatten().collect()
 }
 
-/// Says something about a few names, or about the number of many.
-fn statement(names: &[&str], kind: &str, [one, several]: [&str; 2]) -> Option<String> {
-    Some(match names.split_last()? {
-        (only, []) => format!("{only} {one}"),
-        _ if names.len() > MOST_NAMED => format!("{} {kind} {several}", names.len()),
-        (last, others) => format!("{} and {last} {several}", others.join(", ")),
-    })
-}
-
 /// Returns the class and the text of the line that says whether the cluster is healthy.
-fn headline(problems: &[String], mistakes: usize, changes: bool) -> (&'static str, String) {
-    if !problems.is_empty() {
-        return ("bad", format!("{}.", problems.join(". ")));
+fn headline(outcome: &Outcome, problems: &[String], mistakes: usize) -> (&'static str, String) {
+    let sentences = outcome.sentences(Tense::Future);
+    if outcome.is_alarming() || !outcome.fenced.is_empty() || !problems.is_empty() {
+        return ("bad", [&sentences, problems].concat().join(" "));
     }
-    let text =
-        if changes { "Nothing has failed. The cluster only has to carry out its plan." } else { "The cluster is healthy." };
-    (if mistakes > 0 { "notable" } else { "good" }, text.to_owned())
+    let text = if sentences.is_empty() {
+        "The cluster is healthy.".to_owned()
+    } else {
+        format!("Nothing has failed. {}", sentences.join(" "))
+    };
+    (if mistakes > 0 { "notable" } else { "good" }, text)
 }

@@ -8,6 +8,7 @@ mod trial;
 
 use super::premises::Premises;
 use crate::analysis::interruption::{Interruption, InterruptionKind, Measurement};
+use crate::analysis::outcome::Outcome;
 use crate::cib::Cib;
 use crate::model::Settings;
 
@@ -39,8 +40,10 @@ pub struct Turn {
     pub node: String,
     /// What users of the services notice. It names services, and has no duration if that is unknown.
     pub interruptions: Vec<Interruption>,
-    /// The services whose loss is accepted, and that are down or have no primary while the node is away.
-    pub accepted_losses: Vec<String>,
+    /// What the standby comes to.
+    pub outcome: Outcome,
+    /// What the end of the standby comes to, if that interrupts a service again.
+    pub on_return: Option<Outcome>,
     /// The reasons not to do it.
     pub obstacles: Vec<Obstacle>,
 }

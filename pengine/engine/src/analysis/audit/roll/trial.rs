@@ -11,6 +11,7 @@ use super::{LackKind, Obstacle, Request, Survey, Turn};
 use crate::agent::AgentAttribute;
 use crate::analysis::careful::{Policy, decide};
 use crate::analysis::interruption::{Interruption, InterruptionKind, interruptions_by};
+use crate::analysis::outcome::{self, Act, Outcome, Step};
 use crate::analysis::record::StatusSection;
 use crate::cib::Cib;
 use crate::model::{Cluster, ResourceId, Settings};
@@ -37,7 +38,8 @@ pub(super) struct State {
 }
 
 /// What a change of one node's standby leads to.
-struct Outcome {
+struct Trial {
+    outcome: Outcome,
     state: State,
     interruptions: Vec<Interruption>,
     is_settled: bool,
@@ -57,8 +59,6 @@ impl<'t> Trials<'t> {
         let mut away = self.set_standby(before, node, Some("on"));
         let mut obstacles =
             Vec::from_iter(away.state.survey.lacks_without(node, &before.survey).into_iter().map(Obstacle::Meanwhile));
-        let outages = away.state.survey.lacks(&before.survey).into_iter().filter(|lack| lack.kind.is_outage());
-        let accepted_losses = outages.map(|lack| lack.service).filter(|service| before.survey.is_dispensable(service)).collect();
         hand_over_scores(before, &mut away.state);
         let standby = before.cluster.node_named(node).and_then(|node| before.cluster[node].attribute(STANDBY));
         let back = self.set_standby(&away.state, node, standby);
@@ -66,11 +66,12 @@ impl<'t> Trials<'t> {
         let lacks = back.state.survey.lacks(&before.survey).into_iter().filter(|lack| lack.kind != LackKind::Candidate);
         obstacles.extend(lacks.filter(|lack| !before.survey.is_dispensable(&lack.service)).map(Obstacle::Afterwards));
         obstacles.extend((!away.is_settled || !back.is_settled).then_some(Obstacle::Unrest));
+        let on_return = (!back.interruptions.is_empty()).then_some(back.outcome);
         let interruptions = [away.interruptions, back.interruptions].concat();
-        (Turn { node: node.to_owned(), interruptions, accepted_losses, obstacles }, back.state)
+        (Turn { node: node.to_owned(), outcome: away.outcome, on_return, interruptions, obstacles }, back.state)
     }
 
-    fn set_standby(&mut self, before: &State, node: &str, value: Option<&str>) -> Outcome {
+    fn set_standby(&mut self, before: &State, node: &str, value: Option<&str>) -> Trial {
         let mut cib = before.cib.clone();
         set_attribute(&mut cib, &before.cluster, node, STANDBY, value);
         let first_plan = decide(&cib, self.settings, Policy::Careful);
@@ -85,7 +86,11 @@ impl<'t> Trials<'t> {
             Interruption { resource: service.clone(), kind, duration_ms, is_complete }
         };
         let interruptions = interrupted(&before.survey, &state.survey, &stable).map(interruption).collect();
-        Outcome { state, interruptions, is_settled: stable.end == End::Settled }
+        let acts = [(Act::Stop, &stable.stopped), (Act::Start, &stable.started), (Act::Migrate, &stable.migrated)];
+        let steps = acts.into_iter().flat_map(|(act, places)| places.iter().map(move |(name, node)| Step::new(act, name, node)));
+        let [old, new] = [before, &state].map(|at| outcome::State::in_cluster(&at.cib, &at.cluster));
+        let outcome = Outcome::between(&old, &new, &Vec::from_iter(steps)).without_old_outages();
+        Trial { outcome, state, interruptions, is_settled: stable.end == End::Settled }
     }
 
     fn settle(&mut self, mut cib: Cib, locks: Locks) -> (State, StableState) {

@@ -12,6 +12,7 @@ mod measure;
 mod neighbours;
 mod node;
 mod observations;
+mod planned;
 mod remedy;
 mod spot;
 mod tool;
@@ -47,6 +48,7 @@ use super::context::{ExplainContext, with_causes};
 use super::resource::explain_schedule;
 use super::{Explanation, Unknown};
 use crate::analysis::careful::{Policy, decide};
+use crate::analysis::outcome::Outcome;
 use crate::cib::Cib;
 use crate::model::Settings;
 use crate::schedule::Planner;
@@ -83,6 +85,10 @@ pub struct Diagnosis {
     pub(crate) doubts: Doubts,
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) troubles: Troubles,
+    /// What the next transition does to the resource.
+    #[doc(hidden)]
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub planned: Outcome,
     /// The caller has no evidence on the failures.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) lacks_evidence: bool,
@@ -159,6 +165,7 @@ pub fn diagnose_with(
         later,
         hints,
         observations,
+        planned: planned::outcome(&schedule, asked),
         lacks_evidence: false,
         doubts: context.doubts(asked),
         implied_by: bundle.map(|bundle| context.resource_name(bundle)),

@@ -89,7 +89,7 @@ fn follow_launcher(run: &mut SchedulerState<'_>, id: ResourceId, launcher: Resou
     } else {
         let connection = if run[launcher].is_connection { Some(launcher) } else { run.cluster.guest_connection_of(launcher) };
         if let Some(node) = connection.and_then(|connection| run.cluster.node_of_connection(connection)) {
-            ban_where(run, id, Cause::NestedRemote, |_, at| at != node);
+            ban_where(run, id, Cause::Container(launcher), |_, at| at != node);
             return;
         }
     }

@@ -86,7 +86,7 @@ impl ActionLog {
     }
 
     /// Times have whole seconds and come from several clocks, so they can't order the operations of one transition.
-    fn in_causal_order(&self, since: i64) -> Vec<&LogEntry> {
+    pub(super) fn in_causal_order(&self, since: i64) -> Vec<&LogEntry> {
         let mut beginnings = BTreeMap::new();
         let mut ordered = Vec::new();
         for (at, entry) in self.entries.iter().enumerate().filter(|(_, entry)| entry.time >= since) {

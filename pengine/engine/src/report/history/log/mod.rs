@@ -3,12 +3,14 @@
 mod downtime;
 mod entry;
 mod merge;
+mod outcome;
 mod text;
 
 use std::collections::BTreeMap;
 
 pub use downtime::Loss;
 pub use entry::{Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
+pub(super) use outcome::add_downtimes;
 pub use text::{Actions, Clues};
 pub(super) use text::{TimeSpent, interruption};
 

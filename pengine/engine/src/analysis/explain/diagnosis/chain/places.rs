@@ -18,7 +18,8 @@ impl ExplainContext<'_, '_> {
         // The troubles of a remote node are no cause if the resource could not run there anyway.
         let is_absence = |ban: &Contribution| matches!(ban.cause, Cause::Location(id) if cluster[id].precaution == Some(BanReason::AbsentRemote));
         let is_lasting = |ban: &Contribution| {
-            matches!(ban.cause, Cause::NestedRemote | Cause::Location(_) | Cause::BundleNode) && !is_absence(ban)
+            matches!(ban.cause, Cause::NestedRemote | Cause::Container(_) | Cause::Location(_) | Cause::BundleNode)
+                && !is_absence(ban)
         };
         let is_excluded = cluster[node].is_remote_kind()
             && cluster[resource].assigned != Some(node)
@@ -151,7 +152,7 @@ impl ExplainContext<'_, '_> {
                     leads.follow(Question::Load, Tie::Load);
                 }
             }
-            Cause::ShutdownLock | Cause::ExclusiveDiscovery | Cause::NestedRemote => leads.fact(obstacle()),
+            Cause::ShutdownLock | Cause::ExclusiveDiscovery | Cause::NestedRemote | Cause::Container(_) => leads.fact(obstacle()),
             Cause::TargetRole | Cause::RemovedResource | Cause::Unmanaged | Cause::MultiplyActive => {
                 leads.ask(Question::State(resource))
             }

@@ -4,7 +4,8 @@
 const NAMED: usize = 3;
 
 /// Such as "a, b and c".
-pub(crate) fn joined(parts: &[impl AsRef<str>]) -> String {
+#[must_use]
+pub fn joined(parts: &[impl AsRef<str>]) -> String {
     let parts: Vec<&str> = parts.iter().map(AsRef::as_ref).collect();
     match parts.split_last() {
         Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
@@ -13,7 +14,8 @@ pub(crate) fn joined(parts: &[impl AsRef<str>]) -> String {
 }
 
 /// The same for a list that can be long, such as "a, b, c and 7 more".
-pub(crate) fn listed(names: &[&str]) -> String {
+#[must_use]
+pub fn listed(names: &[&str]) -> String {
     match names.split_at_checked(NAMED) {
         Some((named, others)) if others.len() > 1 => format!("{} and {} more", named.join(", "), others.len()),
         _ => joined(names),
@@ -21,12 +23,14 @@ pub(crate) fn listed(names: &[&str]) -> String {
 }
 
 /// Such as "1 step" or "2 steps".
-pub(crate) fn counted(number: usize, noun: &str) -> String {
+#[must_use]
+pub fn counted(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
 /// Names with the form of a verb that fits their number, such as "a and b are down".
-pub(crate) fn with_verb(names: &[&str], singular: &str, plural: &str) -> String {
+#[must_use]
+pub fn with_verb(names: &[&str], singular: &str, plural: &str) -> String {
     format!("{} {}", listed(names), if names.len() == 1 { singular } else { plural })
 }
 

@@ -1,0 +1,129 @@
+//! Groups the decisions that follow from one event, and finds what they came to: what was down, and for how long.
+
+use std::collections::BTreeMap;
+
+use super::cause::{Cause, NodeChange, causes};
+use super::log::{LogEntry, add_downtimes};
+use super::moment::Moment;
+use super::outcome::{Course, Outcome as Progress};
+use super::steps::outcome_steps;
+use crate::analysis::outcome::{EffectKind, Outcome, Step};
+
+/// A new plan that comes so many seconds after the last action begins a new incident.
+pub(super) const PAUSE_S: i64 = 60;
+
+/// An event with all that has followed from it.
+#[derive(Debug, Clone, PartialEq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[doc(hidden)]
+pub struct Incident {
+    /// The name of its first input.
+    pub input: String,
+    /// A resource has failed, or a node or the quorum was lost. Otherwise somebody has changed something.
+    pub is_failure: bool,
+    /// What it came to.
+    pub outcome: Outcome,
+}
+
+/// An incident whose later decisions may still come.
+pub(super) struct OpenIncident<'m> {
+    input: &'m str,
+    is_failure: bool,
+    first: &'m Moment,
+    last: &'m Moment,
+    steps: Vec<Step>,
+    /// How many of them the state of the last moment shows.
+    shown: usize,
+    actions: Vec<LogEntry>,
+    /// The resources and nodes of the last plan whose fate is not known.
+    unfinished: Vec<&'m str>,
+    /// When the cluster first saw that each primitive was down or had no primary.
+    down_since: BTreeMap<String, i64>,
+}
+
+fn is_failure(cause: &Cause) -> bool {
+    matches!(cause, Cause::Failure { .. } | Cause::Node { change: NodeChange::Lost, .. } | Cause::Quorum { has_quorum: false })
+}
+
+impl<'m> OpenIncident<'m> {
+    /// Begins with a moment. An outage that the incident before has left goes on.
+    pub fn begin(input: &'m str, first: &'m Moment, earlier: Option<&Self>) -> Self {
+        let mut down_since = BTreeMap::new();
+        if let Some(earlier) = earlier {
+            let left = earlier.outcome();
+            let since = |name: &str| Some((name.to_owned(), *earlier.down_since.get(name)?));
+            down_since.extend(left.resources(EffectKind::is_outage).into_iter().filter_map(since));
+        }
+        let (steps, actions, unfinished) = Default::default();
+        Self { input, is_failure: false, first, last: first, steps, shown: 0, actions, unfinished, down_since }
+    }
+
+    /// Whether the next moment belongs to it. What people do begins a new incident, and so does a new failure after the recovery.
+    pub fn goes_on_with(&self, now: &Moment) -> bool {
+        let before = self.last;
+        let is_event = |cause: &Cause| match cause {
+            Cause::Failure { operation } => operation.interval_ms > 0 || operation.operation == "asyncmon",
+            Cause::Node { change, .. } => *change != NodeChange::Left,
+            Cause::Quorum { .. } | Cause::Ticket { .. } | Cause::Forgotten { .. } => true,
+            _ => false,
+        };
+        let causes = causes(Some(before), now, Vec::new());
+        let is_changed = now.marks.request.is_some() || now.marks.settings_digest != before.marks.settings_digest;
+        let has_event = is_changed || causes.iter().any(is_event);
+        if now.continues(before) {
+            return !has_event || self.is_failure && !is_changed;
+        }
+        let end = self.actions.iter().map(LogEntry::end).fold(before.time, i64::max);
+        !has_event && (now.changes.is_empty() || now.time.saturating_sub(end) <= PAUSE_S)
+    }
+
+    /// Adds a moment, with what became of its plan.
+    pub fn add(&mut self, course: &Course<'m, impl Iterator<Item = &'m Moment> + Clone>) {
+        let now = course.now;
+        self.is_failure |= causes(course.before, now, Vec::new()).iter().any(is_failure);
+        for name in now.layout.interrupted() {
+            self.down_since.entry(name.to_owned()).or_insert(now.time);
+        }
+        (self.last, self.shown) = (now, self.steps.len());
+        self.unfinished.clear();
+        let mut done = Vec::new();
+        for change in &now.changes {
+            for (part, progress) in course.follow(change) {
+                match progress {
+                    Progress::Done => done.push(part.action),
+                    Progress::InProgress | Progress::Unknown | Progress::PartlyDone => self.unfinished.push(change.subject()),
+                    Progress::Failed | Progress::NotDone | Progress::FoundRunning | Progress::Blocked => {}
+                }
+            }
+        }
+        let steps = outcome_steps(&done);
+        let actions = course.actions();
+        // A later input may not show a stop, because it has only the last operation.
+        for step in steps.iter().filter(|step| step.interrupts()) {
+            let logged = actions.iter().find(|entry| entry.step().is_some_and(|own| own == *step));
+            self.down_since.entry(step.subject.clone()).or_insert(logged.map_or(now.time, |entry| entry.time));
+        }
+        self.steps.extend(steps);
+        self.actions.extend(actions);
+    }
+
+    fn outcome(&self) -> Outcome {
+        let after = self.last.layout.clone().after(self.steps.get(self.shown..).unwrap_or_default());
+        Outcome::between(&self.first.layout, &after, &self.steps)
+    }
+
+    pub fn finish(&self) -> Incident {
+        let mut outcome = self.outcome();
+        let is_open = |name: &String| self.unfinished.contains(&name.as_str()) && !self.last.marks.is_present;
+        outcome.unfenced.retain(|node| !is_open(node) || self.last.marks.unfenced.contains(node));
+        // A resource that has never run, or that an earlier incident has left down, is no part of this one.
+        let is_own = |name: &String| self.down_since.get(name).is_some_and(|&since| since >= self.first.time);
+        let is_blocked = outcome.is_blocked();
+        outcome.effects.retain(|effect| {
+            !effect.kind.is_outage()
+                || effect.resources.iter().any(|name| (!effect.is_old || is_own(name)) && (is_blocked || !is_open(name)))
+        });
+        add_downtimes(&mut outcome, &self.actions, |name| self.down_since.get(name).copied());
+        Incident { input: self.input.to_owned(), is_failure: self.is_failure, outcome }
+    }
+}
