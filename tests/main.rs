@@ -8,6 +8,7 @@ mod answers;
 mod audit_judge;
 mod audits;
 mod causes;
+mod configured;
 mod conformance;
 mod crm_language;
 mod explanations;

@@ -5,6 +5,7 @@
 extern crate pengine_testing;
 
 mod access;
+mod answers;
 mod browser;
 mod client;
 mod pam;
@@ -15,5 +16,5 @@ use std::process::ExitCode;
 use pengine_testing::{Harness, run};
 
 fn main() -> ExitCode {
-    run(Harness { tests_per_processor: 2, slow: &["access::strangers"], in_threads: &["browser::"] })
+    run(Harness { tests_per_processor: 2, slow: &["answers::", "access::strangers"], in_threads: &["browser::"] })
 }

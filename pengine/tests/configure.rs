@@ -120,7 +120,7 @@ fn a_trial_shows_the_plan_and_changes_nothing() {
     scratch.ok(&["property", "fencing-enabled=false"]);
     let before = scratch.text();
     let plan = scratch.ok(&["primitive", "web", "systemd:nginx", "--dry-run"]);
-    assert!(plan.contains("* Start      web"), "{plan}");
+    assert!(plan.starts_with("web starts on alice."), "{plan}");
     assert_eq!(scratch.text(), before);
 }
 
@@ -187,7 +187,7 @@ fn other_commands_read_the_language() {
         String::from_utf8(output.stdout).unwrap()
     };
     assert!(run(&["simulate", "-S", "web.crm"]).contains("* Start      web"));
-    assert!(run(&["explain", "web", "web.crm"]).contains("will be started on alice"));
+    assert!(run(&["explain", "web", "web.crm"]).contains("is started on alice"));
     assert!(run(&["check", "web.crm"]).contains("web.crm:2:34"), "{}", run(&["check", "web.crm"]));
 }
 
@@ -202,9 +202,10 @@ fn the_commands_of_the_tutorial_build_the_web_service() {
     for command in commands {
         scratch.ok(&command.split_whitespace().collect::<Vec<_>>());
     }
-    let plan = scratch.ok(&["property", "cluster-name=web", "--dry-run"]);
-    let steps: Vec<&str> = plan.lines().filter(|line| line.contains(" start on ")).collect();
-    let started = steps.iter().map(|line| line.split_whitespace().nth(3).unwrap()).collect::<Vec<_>>();
+    scratch.ok(&["property", "stop-all-resources=true"]);
+    let plan = scratch.ok(&["property", "stop-all-resources=false", "--dry-run"]);
+    let steps: Vec<&str> = plan.lines().filter(|line| line.contains("* start ")).collect();
+    let started = steps.iter().map(|line| line.split_whitespace().nth(2).unwrap()).collect::<Vec<_>>();
     assert_eq!(started, ["address", "pages", "httpd"], "{plan}");
 }
 

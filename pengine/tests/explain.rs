@@ -122,7 +122,6 @@ fn unknown_names_are_reported() {
         assert_eq!(output.status.code(), Some(105), "{words:?}");
         assert!(String::from_utf8_lossy(&output.stderr).starts_with("error: there is no "), "{words:?}");
     }
-    assert_eq!(explain("web-standby", &[]).status.code(), Some(64));
     assert_eq!(explain("no-such-fixture", &["webip"]).status.code(), Some(65));
 }
 

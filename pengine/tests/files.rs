@@ -101,7 +101,7 @@ fn a_resource_that_is_active_twice_names_its_nodes_once() {
 
 #[test]
 fn a_user_of_storage_needs_constraints_on_what_provides_it() {
-    assert_says(&["audit", "check-drbd-user-unconstrained.crm"], 0, &["). Warning: lun uses /dev/drbd0"]);
+    assert_says(&["audit", "check-drbd-user-unconstrained.crm"], 0, &[").\n    Warning: lun uses /dev/drbd0"]);
     assert_says(&["check", "check-drbd-user-unconstrained.crm"], 1, &["lun uses /dev/drbd0", "1 warning"]);
     assert_says(&["check", "check-gfs2-without-order.crm"], 1, &["shared mounts gfs2", "1 warning"]);
     assert_says(&["check", "check-primary-without-order.crm"], 1, &["start-before-promotion", "1 warning"]);
@@ -116,7 +116,7 @@ fn a_mistake_is_reported_once() {
 
 #[test]
 fn a_file_without_state_blames_no_node_and_no_agent() {
-    let output = assert_says(&["explain", "vip", "explain-without-status.xml"], 0, &["has no live state", "will be started on"]);
+    let output = assert_says(&["explain", "vip", "explain-without-status.xml"], 0, &["has no live state", "vip is started on"]);
     assert!(!output.contains("offline"), "{output}");
     let output = assert_says(&["explain", "files", "explain-healthy-drbd.crm"], 0, &["has no live state", "files is started on"]);
     assert!(!output.contains("master-disk"), "{output}");

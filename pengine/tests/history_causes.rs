@@ -85,8 +85,11 @@ fn lines(inputs: &[&Input]) -> Vec<String> {
     without_times(&history(folder.path(), &[]))
 }
 
+/// The lines of the transitions.
 pub fn without_times(output: &str) -> Vec<String> {
-    let lines = output.lines().filter_map(|line| line.trim_start().split_once("  2026-"));
+    let lines = pengine_testing::expected::unfolded(output);
+    let lines =
+        lines.iter().filter(|line| !line.contains("  Incident: ")).filter_map(|line| line.trim_start().split_once("  2026-"));
     lines.map(|(name, rest)| format!("{name} {}", rest.split_once("  ").unwrap().1)).collect()
 }
 

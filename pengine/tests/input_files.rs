@@ -65,8 +65,7 @@ fn explain_tells_a_file_from_a_resource() {
     assert_eq!(pengine(folder.path(), "explain --action web_start_0 a.xml").0, 0);
     assert_eq!(pengine(folder.path(), "explain a.xml --diff a.xml").0, 0);
     assert_eq!(pengine(folder.path(), "explain web a.xml --diff a.xml").0, 0);
-    let (status, _, message) = pengine(folder.path(), "explain a.xml");
-    assert_eq!((status, &*message), (64, "error: which resource? Name it before the file: pengine explain RESOURCE a.xml\n"));
+    assert_eq!(pengine(folder.path(), "explain a.xml").0, 0);
     let (status, _, message) = pengine(folder.path(), "explain a.xml web");
     assert_eq!((status, &*message), (64, "error: the resource comes before the file: pengine explain web a.xml\n"));
     assert_eq!(pengine(folder.path(), "explain web --action web_start_0 -x a.xml").0, 64);

@@ -122,6 +122,11 @@ impl Daemon {
         let mut output = stream;
         for line in BufReader::new(stream).lines() {
             let line = line.unwrap();
+            // This daemon is too old for the extended requests.
+            if serde_json::from_str::<pengine_control::ExtendedRequest>(&line).is_ok() {
+                writeln!(output, r#"{{"reply":"refused","refusal":"malformed","reason":"unknown variant"}}"#).unwrap();
+                continue;
+            }
             let request: Request = serde_json::from_str(&line).unwrap();
             self.asked.lock().unwrap().push(line);
             let reply = self.reply(&request);

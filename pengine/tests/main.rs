@@ -32,6 +32,7 @@ mod live_changes;
 mod live_old_daemon;
 mod manual;
 mod options;
+mod outcomes;
 mod output_formats;
 mod practice;
 mod questions;

@@ -59,13 +59,17 @@ fn row<'p>(page: &'p str, name: &str) -> &'p str {
 #[test]
 fn the_summary_says_whether_everything_is_well() {
     let verdicts = [
-        ("daemon-service", "good", "Nothing has failed. The cluster only has to carry out its plan."),
-        ("web-standby", "notable", "Nothing has failed. The cluster only has to carry out its plan."),
-        ("fencing-serial", "bad", "n2 and n3 have to be fenced."),
-        ("failure-block", "bad", "web stays failed. One operation has failed."),
-        ("ticket-demote", "bad", "db loses its primary."),
-        ("colocation-apart", "bad", "web will not run."),
-        ("web-node-lost-no-fencing", "bad", "snn.abc.com is down."),
+        ("daemon-service", "good", "Nothing has failed. service starts on here."),
+        (
+            "web-standby",
+            "notable",
+            "Nothing has failed. webdata, webip and webserver move from snn.abc.com to datanode4.abc.com.",
+        ),
+        ("fencing-serial", "bad", "n2 and n3 have to be fenced. n1 can't be fenced, so resources there would not fail over."),
+        ("failure-block", "bad", "web stays down. One operation has failed."),
+        ("ticket-demote", "bad", "db is left with no primary."),
+        ("colocation-apart", "bad", "web stops, and stays down."),
+        ("web-node-lost-no-fencing", "bad", "webdata, webip and webserver start on datanode4.abc.com. snn.abc.com is offline."),
     ];
     for (name, class, headline) in verdicts {
         let banner = format!("<div class=\"banner {class}\"><div><p class=\"headline\">{headline}</p>");
@@ -203,7 +207,7 @@ fn nodes_with_the_same_score_share_a_row() {
 #[test]
 fn the_configuration_language_is_read_too() {
     let page = page_of_text("node n1\nnode n2\nprimitive web systemd:nginx\nproperty stonith-enabled=false\n", &[]);
-    assert!(row(&page, "web").contains("<b>Start</b> on <i>n1</i>"));
+    assert!(page.contains("The cluster is healthy.") && row(&page, "web").contains("Started"), "{}", row(&page, "web"));
     assert!(page.contains("<pre>property stonith-enabled=false</pre>"));
 }
 

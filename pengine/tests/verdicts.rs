@@ -11,7 +11,7 @@ fn cluster(resources: &str) -> Cluster {
 }
 
 #[track_caller]
-fn expect(cluster: &Cluster, command: &str, status: i32, part: &str) {
+pub fn expect(cluster: &Cluster, command: &str, status: i32, part: &str) {
     let output = cluster.run(command);
     let text = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
     assert!(output.status.code() == Some(status) && text.contains(part), "{command}: {}\n{text}", output.status);
@@ -49,7 +49,7 @@ fn the_remedy_changes_a_setting_wherever_it_is_made() {
             expect(&cluster, "resource stop web --wait", 1, "web still runs");
             let remedy = problems(&cluster, "remedy").remove(0);
             // The command begins with the program and its socket.
-            expect(&cluster, &format!("{} --wait", remedy.splitn(4, ' ').last().unwrap()), 0, "web stops");
+            expect(&cluster, &format!("{} --wait", remedy.splitn(4, ' ').last().unwrap()), 0, "web is stopped");
             assert_eq!(problems(&cluster, "text"), [""; 0], "{setting}");
         }
     }
@@ -83,7 +83,7 @@ fn a_dry_run_says_that_nothing_was_monitored_during_maintenance() {
 fn a_change_says_what_it_sets_off() {
     let cluster = cluster(&format!("{WEB}\nlocation home web 10: a"));
     expect(&cluster, "resource start web", 0, "Nothing has changed");
-    expect(&cluster, "configure location gpu web rule -inf: not_defined gpu", 0, "web stops on a, and can run nowhere");
+    expect(&cluster, "configure location gpu web rule -inf: not_defined gpu", 0, "web stops, and stays down");
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn a_restart_that_cannot_be_completed_stops_nothing() {
     expect(&cluster, "resource unmanage gfs --wait", 0, "");
     expect(&cluster, "resource param lock state /run/other --wait", 1, "held up by gfs");
     expect(&cluster, "explain web", 0, "web is started");
-    expect(&cluster, "resource manage gfs --wait", 0, "web restarts");
+    expect(&cluster, "resource manage gfs --wait", 0, "web was restarted");
 }
 
 #[test]

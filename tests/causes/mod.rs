@@ -106,8 +106,12 @@ fn judge(healthy: &Healthy, events: &[Event]) {
             assert!(!is_cause || is_named(event), "{event:?} is not named: {}", context());
         }
         assert_eq!(wrong_link(&text), None, "a colocation is named for other resources: {}", context());
-        // The first line says what happens, and the lists say what follows.
-        for line in text.lines().skip(1).filter(|line| !line.starts_with(' ')) {
+        // The first lines say what happens and where the resource is, and the lists say what follows.
+        let is_state = |line: &&str| {
+            [", a clone, is ", ", a group, is "].iter().any(|words| line.contains(words))
+                || line.starts_with(&format!("{name} is possibly"))
+        };
+        for line in text.lines().skip(1).skip_while(is_state).filter(|line| !line.starts_with(' ')) {
             let is_event = WORDS_OF_EVENTS.iter().any(|words| line.contains(words));
             assert!(!is_event || events.iter().any(|event| event.is_named_in(line)), "'{line}' didn't happen: {}", context());
         }

@@ -284,7 +284,8 @@ mod tests {
         let old = board(&[0], &["web"]);
         let mut new = old.clone();
         new.nodes[0].condition = Condition::Unclean;
-        let row = &Changes::between(&old, &new).elements["s0"];
+        let down = Down::from([("web".to_owned(), Outage::Possible)]);
+        let row = &Changes::between_marked((&old, &Down::new()), (&new, &down)).elements["s0"];
         assert!(row.contains("unknown on alice") && !row.contains("started") && !row.contains("running"), "{row}");
     }
 

@@ -136,7 +136,7 @@ fn fencing_stands_out_in_a_plan() {
         page.press("Add more changes first").await;
         page.press("alice").await;
         page.press("Fence").await;
-        page.shows("That leaves 1 of 3 nodes, normally too few for the quorum.").await;
+        page.shows("The cluster has no quorum").await;
     });
 }
 

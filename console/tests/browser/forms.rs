@@ -224,7 +224,7 @@ fn the_plan_of_a_fencing_warns_if_no_primary_is_left() {
             "pengine resource ban database alice --promoted; pengine resource ban database carol --promoted --wait",
         );
         user.go(&["bob", "Fence"]).await;
-        user.page.shows("loses its primary, and this plan promotes no other").await;
+        user.page.shows("is left with no primary").await;
     });
 }
 
@@ -338,7 +338,7 @@ fn the_cluster_gets_options_defaults_and_maintenance() {
         user.fails(&[("value:resource-stickiness", "glue")], "glue").await;
         user.makes(&[("value:resource-stickiness", "200")], "resource-stickiness=200", "resource-stickiness=200").await;
         for (button, words, verdict) in [
-            ("Put the cluster in maintenance", "maintenance-mode=true", "All resources are unmanaged"),
+            ("Put the cluster in maintenance", "maintenance-mode=true", "The cluster is in maintenance"),
             ("End the maintenance", "maintenance-mode=false", "The cluster is healthy."),
         ] {
             user.go(&["Options", button]).await;

@@ -25,7 +25,7 @@ fn a_switchover_is_one_step() {
         page.has(&primary("carol")).await;
         page.press("postgres").await;
         page.press("Switch to bob").await;
-        page.has("//*[@id='summary'][.='postgres switches its primary to bob.']").await;
+        page.has("//*[@id='summary'][.='The primary of postgres moves from alice to bob.']").await;
         page.has(&format!("{STEPS}/td[.='Switch the primary of postgres from carol to bob']")).await;
         assert_eq!(page.count(STEPS).await, 1);
         for (node, side) in [("carol", "before"), ("bob", "after")] {

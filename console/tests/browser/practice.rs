@@ -231,7 +231,7 @@ fn an_outage_names_the_primary_first_and_each_cause_once() {
             practice.enter(page).await;
             page.has("//td[@data-node='c' and @class='promoted' and not(@data-pending)]").await;
             press_for(page, "Cut the power: c").await;
-            page.has("//*[@class='headline'][.='db may have no primary, and web may be down until c is fenced.']").await;
+            page.has("//*[@class='headline'][.='c has to be fenced. db may have no primary. web may be down.']").await;
             page.has(
                 "//ul[@class='problems'][count(li[contains(., 'the state of web') or contains(., 'The same applies to')]) = 1]",
             )

@@ -1,6 +1,6 @@
 //! Breaks and mends the nodes and services of a running practice cluster.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use tokio::sync::{mpsc, oneshot, watch};
@@ -53,8 +53,17 @@ pub struct Damage {
     pub services: BTreeSet<(String, String)>,
 }
 
-/// An incident, and where its result goes.
-pub(crate) type Order = (Incident, oneshot::Sender<Result<(), IncidentError>>);
+/// The nodes where the simulated agents run each primitive, with whether it is promoted there.
+#[doc(hidden)]
+pub type Places = BTreeMap<String, BTreeMap<String, bool>>;
+
+/// What the controls ask for, and where the result goes.
+#[derive(Debug)]
+pub(crate) enum Order {
+    Suffer(Incident, oneshot::Sender<Result<(), IncidentError>>),
+    Hurry(oneshot::Sender<Option<Places>>),
+    Metrics(oneshot::Sender<String>),
+}
 
 /// The way to a running [`Practice`](crate::Practice).
 #[derive(Debug, Clone)]
@@ -90,8 +99,32 @@ impl Controls {
     ///
     /// [`IncidentError`].
     pub async fn cause(&self, incident: Incident) -> Result<(), IncidentError> {
+        self.order(|answer| Order::Suffer(incident, answer)).await?
+    }
+
+    /// Lets the cluster do at once all that it can do, and tells what runs then. None if it never comes to rest.
+    ///
+    /// # Errors
+    ///
+    /// [`IncidentError::Ended`].
+    #[doc(hidden)]
+    pub async fn hurry(&self) -> Result<Option<Places>, IncidentError> {
+        self.order(Order::Hurry).await
+    }
+
+    /// The metrics of each node, resource and problem, as `pengined --metrics` serves them.
+    ///
+    /// # Errors
+    ///
+    /// [`IncidentError::Ended`].
+    #[doc(hidden)]
+    pub async fn metrics(&self) -> Result<String, IncidentError> {
+        self.order(Order::Metrics).await
+    }
+
+    async fn order<T>(&self, order: impl FnOnce(oneshot::Sender<T>) -> Order) -> Result<T, IncidentError> {
         let (answer, result) = oneshot::channel();
-        self.orders.send((incident, answer)).map_err(|_| IncidentError::Ended)?;
-        result.await.unwrap_or(Err(IncidentError::Ended))
+        self.orders.send(order(answer)).map_err(|_| IncidentError::Ended)?;
+        result.await.map_err(|_| IncidentError::Ended)
     }
 }

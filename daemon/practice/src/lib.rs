@@ -14,6 +14,8 @@ mod serve;
 mod setup;
 
 pub use cluster::{PracticeCluster, PracticeError};
+#[doc(hidden)]
+pub use controls::Places;
 pub use controls::{Controls, Damage, Incident, IncidentError};
 pub use serve::{Practice, ServeError, serve};
 pub use setup::{FileError, Setup};

@@ -85,9 +85,8 @@ impl Practice {
 
     /// Runs the cluster until `stop` is done. Then its socket and its history are removed.
     pub async fn serve(self, stop: impl Future<Output = ()>) {
-        let Self { mut cluster, past_ms, server, mut records, mut orders, damage, .. } = self;
+        let Self { mut cluster, mut past_ms, server, mut records, mut orders, damage, .. } = self;
         let (start, clock) = (Instant::now(), Clock::start());
-        let now = || Now { monotonic_ms: clock.now().monotonic_ms + past_ms, ..clock.now() };
         let (inbox, mut receiver) = Inbox::new();
         let (close, closed) = oneshot::channel::<()>();
         let server = tokio::spawn(server.serve(inbox, async { drop(closed.await) }));
@@ -95,6 +94,8 @@ impl Practice {
         let mut requests = 0;
         tokio::pin!(stop);
         loop {
+            let (clock, ahead_ms) = (&clock, past_ms);
+            let now = move || Now { monotonic_ms: clock.now().monotonic_ms + ahead_ms, ..clock.now() };
             // Whoever learns of a change must find it in the history.
             records.keep(&mut cluster);
             while let Some(message) = cluster.poll_message() {
@@ -110,10 +111,21 @@ impl Practice {
             let input = tokio::select! {
                 () = &mut stop => break,
                 input = receiver.inputs.recv() => input,
-                Some((incident, answer)) = orders.recv() => {
-                    let result = cluster.suffer(now(), incident);
-                    damage.send_replace(cluster.damage().clone());
-                    drop(answer.send(result));
+                Some(order) = orders.recv() => {
+                    match order {
+                        Order::Suffer(incident, answer) => {
+                            let result = cluster.suffer(now(), incident);
+                            damage.send_replace(cluster.damage().clone());
+                            drop(answer.send(result));
+                        }
+                        Order::Metrics(answer) => drop(answer.send(cluster.metrics())),
+                        Order::Hurry(answer) => {
+                            let (skipped_ms, places) = cluster.hurry(now());
+                            past_ms += skipped_ms;
+                            records.keep(&mut cluster);
+                            drop(answer.send(places));
+                        }
+                    }
                     continue;
                 }
                 () = async { match due { Some(due) => sleep_until(due).await, None => std::future::pending().await } } => None,

@@ -8,6 +8,7 @@ mod cluster;
 mod command_line;
 mod console;
 mod convert;
+mod corosync_conf;
 mod directories;
 #[cfg(test)]
 mod documented_commands;

@@ -12,12 +12,11 @@ use pengine::{Cib, has_no_coordinator};
 use pengine_control::Evidence;
 use pengine_controller::verdict::evidence_on;
 
-use super::cluster::corosync_conf;
 use super::input::Source;
 use super::output::{print_note, print_warning};
 use super::pasted::is_lone_configuration;
 use super::socket::SocketArg;
-use super::{CommandError, answer, evidence, failure_logs, report_files, status};
+use super::{CommandError, answer, corosync_conf, evidence, failure_logs, report_files, status};
 
 /// A cluster, and the source that may know more than its CIB.
 pub(super) struct Situation {

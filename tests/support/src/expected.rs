@@ -8,6 +8,22 @@ use std::{env, fs};
 /// How many lines of each side a message shows.
 const SHOWN: usize = 20;
 
+/// The lines of an output, with those that were too long joined again.
+#[must_use]
+pub fn unfolded(text: &str) -> Vec<String> {
+    let depth = |line: &str| line.len() - line.trim_start().len();
+    let mut lines: Vec<String> = Vec::new();
+    for line in text.lines() {
+        let goes_on =
+            |last: &&mut String| !last.is_empty() && depth(line) == depth(last) + 4 && !line.trim_start().starts_with('*');
+        match lines.last_mut().filter(goes_on) {
+            Some(last) => *last += &format!(" {}", line.trim_start()),
+            None => lines.push(line.to_owned()),
+        }
+    }
+    lines
+}
+
 /// Whether tests accept all changed outputs.
 #[must_use]
 pub fn accepts_changes() -> bool {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, SystemTime};
 
 use pengine::Cib;
-use pengine::cib::ConfiguredResource;
+use pengine::cib::{ConfiguredResource, ElementRef};
 use pengine::transition::Work;
 use pengine_control::{Change, Request, ResourceChange};
 use pengine_controller::compat::call_of;
@@ -15,10 +15,14 @@ use pengine_host::time_zone::local_zone;
 use pengined::core::{Now, RequestId, RequestSource, Settings, TransitionInput};
 
 use crate::agents;
-use crate::controls::{Damage, Incident, IncidentError};
+use crate::controls::{Damage, Incident, IncidentError, Places};
 
 /// How long a node takes to come back after it was switched off.
 const BOOT_MS: u64 = 5000;
+/// A cluster is stuck if it has had only monitors for so long, although it is not settled.
+const STUCK_MS: u64 = 65_000;
+/// A cluster that is busy for longer repeats its actions without end.
+const RESTLESS_MS: u64 = 200_000;
 
 /// Why a CIB can't be practised with.
 #[derive(Debug, thiserror::Error)]
@@ -146,6 +150,10 @@ impl PracticeCluster {
         &self.local_node
     }
 
+    pub(crate) fn metrics(&self) -> String {
+        self.controller.core().labelled_metrics()
+    }
+
     pub(crate) fn damage(&self) -> &Damage {
         &self.damage
     }
@@ -165,6 +173,31 @@ impl PracticeCluster {
     /// Whether only monitors go on.
     pub(crate) fn is_settled(&self) -> bool {
         self.controller.is_settled() && self.returning.is_empty()
+    }
+
+    /// Runs ahead of the clock until nothing more happens. Returns how far, and what runs then if the cluster has come to rest.
+    pub(crate) fn hurry(&mut self, begin: Now) -> (u64, Option<Places>) {
+        let (mut skipped_ms, mut busy_ms) = (0, 0);
+        while skipped_ms < RESTLESS_MS {
+            self.tick(Now { monotonic_ms: begin.monotonic_ms + skipped_ms, ..begin });
+            if self.running.values().any(|job| !matches!(job.work(), Work::Monitor { .. })) {
+                busy_ms = skipped_ms;
+            }
+            match self.deadline().map(|at| at.saturating_sub(begin.monotonic_ms)) {
+                Some(next_ms) if !self.is_settled() && next_ms < busy_ms + STUCK_MS => skipped_ms = next_ms.max(skipped_ms + 1),
+                _ => return (skipped_ms, Some(self.places())),
+            }
+        }
+        (skipped_ms, None)
+    }
+
+    fn places(&self) -> Places {
+        let elements = self.controller.cib().section("resources").into_iter().flat_map(ElementRef::descendants);
+        let services =
+            elements.filter(|element| element.name() == "primitive" && !ConfiguredResource::of(*element).is_fence_device());
+        let nodes =
+            |name| self.agents.instances(name).map(|((_, node), found)| (node.clone(), *found == Outcome::Promoted)).collect();
+        services.filter_map(ElementRef::id).map(|name| (name.to_owned(), nodes(name))).collect()
     }
 
     /// Takes what a daemon would have saved since the last call.

@@ -15,9 +15,6 @@ use super::*;
 const CLUSTERS: u64 = 60;
 const BEGIN: Now = Now { monotonic_ms: 0, epoch_s: 1_767_614_400 };
 
-/// The nodes of each service, with whether it is promoted there.
-type Places = BTreeMap<String, BTreeMap<String, bool>>;
-
 /// A cluster doesn't come to rest. This has its log.
 struct Restless(String);
 
@@ -54,14 +51,14 @@ impl Run {
 
     /// The nodes where pgsql has kept the lock of a primary. No CIB shows that.
     fn former_primaries(&self) -> Vec<String> {
-        let places = self.places();
+        let places = self.cluster.places();
         let is_former = |node: &&String| places["db"].get(*node) != Some(&true) && self.log[0].contains("pgsql");
         self.primaries.iter().filter(is_former).cloned().collect()
     }
 
     /// What a dry run and an audit of a snapshot have got wrong about the present state. They can't know about `hidden` locks.
     fn differences(&self, what: &str, mut forecast: Places, (snapshot, at): &(Cib, Now), hidden: &[String]) -> Vec<String> {
-        let (end, status) = (self.places(), self.cluster.controller.status());
+        let (end, status) = (self.cluster.places(), self.cluster.controller.status());
         let is_refused =
             |node: &String| !end["db"].contains_key(node) && status.nodes.iter().any(|own| own.name == *node && !own.standby);
         if hidden.iter().any(is_refused) {
@@ -84,16 +81,6 @@ impl Run {
         messages.find_map(|message| if let Message::Answer(_, answer) = message { Some(*answer) } else { None }).unwrap()
     }
 
-    /// What the simulated agents have running.
-    fn places(&self) -> Places {
-        let services = self.cluster.controller.status().resources.into_iter().filter(|service| is_service(&service.name));
-        let nodes = |name: &str| {
-            let instances = self.cluster.agents.instances(name);
-            instances.map(|((_, node), found)| (node.clone(), *found == Outcome::Promoted)).collect()
-        };
-        services.map(|service| (service.name.clone(), nodes(&service.name))).collect()
-    }
-
     /// The places after the operations that are under way, and after the actions of a dry run.
     fn forecast(&mut self, call: Call) -> Option<Places> {
         let forecast = match self.ask(call) {
@@ -114,7 +101,7 @@ impl Run {
             (!is_refused).then(|| (kind, base_name(job.work().resource().unwrap()).to_owned(), job.work().node().to_owned()))
         });
         let planned = forecast.actions.iter().filter_map(|step| Some((step.action, step.resource.clone()?, step.node.clone())));
-        let mut places = self.places();
+        let mut places = self.cluster.places();
         for (kind, service, node) in begun.chain(planned).filter(|(_, service, _)| is_service(service)) {
             let nodes = places.get_mut(&service).unwrap();
             match kind {
@@ -201,7 +188,8 @@ impl Story {
     /// Compares the practice cluster with dry runs and a scenario.
     fn compare_at_rest(&self, found: &mut Vec<String>) -> Result<(), Restless> {
         let mut run = self.begin();
-        let lines = |run: &Run| expectations(&run.places()).iter().map(|text| format!("expect {text}\n")).collect::<String>();
+        let lines =
+            |run: &Run| expectations(&run.cluster.places()).iter().map(|text| format!("expect {text}\n")).collect::<String>();
         run.settle()?;
         let mut script = format!("cluster random\n{}", lines(&run));
         for (line, change) in &self.changes {

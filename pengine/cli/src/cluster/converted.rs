@@ -6,10 +6,10 @@ use std::path::Path;
 use pengine_convert::{Corosync, CorosyncNode};
 
 use super::super::{CommandError, status};
-use super::corosync_conf::Section;
 use super::files::{self, Files, Folder};
-use super::node::{self, Node};
 use super::usage;
+use crate::corosync_conf::Section;
+use crate::corosync_conf::node::{self, Node};
 
 /// The configuration of corosync, with an address for each node.
 #[derive(Debug)]

@@ -11,9 +11,9 @@ use pengine_host::files::{Durability, NewFile};
 
 use super::super::{CommandError, status};
 use super::corosync_check::{self, quote};
-use super::corosync_conf::Section;
 use super::machine::Machine;
 use super::{DIRECTORY, rights};
+use crate::corosync_conf::Section;
 
 const CONFIGURATION: &str = "corosync.conf";
 const KEY: &str = "authkey";
@@ -52,21 +52,6 @@ pub(super) fn new_key() -> Result<Vec<u8>, CommandError> {
     let read = File::open("/dev/urandom").and_then(|mut source| source.read_exact(&mut key));
     read.map_err(|error| CommandError::new(status::SOFTWARE, format_args!("can't create a key: {error}")))?;
     Ok(key)
-}
-
-/// Returns the host name of this machine.
-pub(crate) fn host_name() -> Result<String, CommandError> {
-    let name = fs::read_to_string("/proc/sys/kernel/hostname").map_err(|error| {
-        CommandError::new(
-            status::USAGE,
-            format_args!("can't read the host name: {error}; specify this machine's node name with --here"),
-        )
-    })?;
-    let name = name.trim().to_owned();
-    if name.is_empty() {
-        return Err(CommandError::new(status::USAGE, "this machine has no host name; specify its node name with --here"));
-    }
-    Ok(name)
 }
 
 /// Corosync's folder on a machine.

@@ -2,13 +2,11 @@
 
 pub(super) mod converted;
 mod corosync_check;
-pub(super) mod corosync_conf;
 mod doctor;
 pub(super) mod files;
 mod handover;
 mod hold;
 mod machine;
-mod node;
 mod patience;
 mod remote_key;
 mod remote_nodes;
@@ -22,11 +20,9 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 
-use self::corosync_conf::Section;
 use self::files::{Files, Folder};
 use self::handover::{Handover, Kind, Manager};
 use self::machine::{Machine, Member};
-use self::node::{Node, NodeError};
 use self::remote_key::RemoteKey;
 use self::remote_nodes::AddRemoteArgs;
 use self::report::ReportArgs;
@@ -37,6 +33,8 @@ use super::live::steering::Steering;
 use super::output::{print_note, print_stdout};
 use super::socket::SocketArg;
 use super::{CommandError, status};
+use crate::corosync_conf::Section;
+use crate::corosync_conf::node::{self, Node, NodeError};
 
 /// How often, and after which pause, to try whether the daemon knows a new list of nodes.
 const RELOAD_TRIES: usize = 20;
@@ -353,7 +351,7 @@ impl ClusterArgs {
 
     /// Returns the name of this machine in the cluster.
     fn here(&self) -> Result<String, CommandError> {
-        self.here.clone().map_or_else(files::host_name, Ok)
+        self.here.clone().map_or_else(node::host_name, Ok)
     }
 
     fn folder<'a>(&'a self, address: Option<&'a str>) -> Folder<'a> {

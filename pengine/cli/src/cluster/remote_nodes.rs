@@ -14,10 +14,10 @@ use super::super::socket::SocketArg;
 use super::super::{CommandError, real_now, status};
 use super::handover::Manager;
 use super::machine::{Machine, Member};
-use super::node::Node;
 use super::remote_key::{RemoteKey, require_access};
 use super::setup::{STOCK_REMOTE_UNIT, Setup};
 use super::{print_line, rights};
+use crate::corosync_conf::node::Node;
 
 /// Lets Pacemaker's daemon use elliptic curves, unless the site has chosen priorities itself (REMOTE-3b).
 const ALLOW_CURVES: &str = r#"file=/etc/default/pacemaker; [ ! -d /etc/sysconfig ] || [ -e $file ] || file=/etc/sysconfig/pacemaker

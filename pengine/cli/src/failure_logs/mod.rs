@@ -17,7 +17,7 @@ use pengine_controller::verdict::lines::{clues, is_alarming};
 use pengine_host::pacemaker::{Report, find_program, output_for};
 
 use self::line::Line;
-use super::cluster::files::host_name;
+use super::corosync_conf::node::host_name;
 use super::output::print_note;
 
 const PACEMAKER_LOG: &str = "/var/log/pacemaker/pacemaker.log";

@@ -56,7 +56,7 @@ impl StatusReport {
     pub(super) fn ask(daemon: &Daemon, client: &mut Client) -> Result<Self, CommandError> {
         let recorded = status_over(client)?;
         let reply = health_over(client)?;
-        let mut report = Self::new(recorded, reply, daemon.outline(client)?, || {
+        let mut report = Self::new(recorded, reply, Outline::of(&super::configuration_over(client)?), || {
             evidence::of_cluster(&SocketArg::of(Some(daemon.socket.clone())))
         });
         if let (Some(health), Some(socket)) = (&mut report.health, &daemon.named_socket) {

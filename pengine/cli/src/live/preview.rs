@@ -7,7 +7,6 @@ use pengine::check::{self, Finding};
 use pengine::cib::{ElementId, ElementRef};
 use pengine::outcome::{EffectKind, Situation};
 use pengine::record::configured_remotes;
-use pengine::search::Events;
 use pengine::{Cib, Settings, Severity, Snapshot};
 use pengine_control::{
     Change, ClientError, Forecast, NodeChange, Original, Refusal, Reply, Request, RequestOptions, ResourceChange, exit_status,
@@ -110,13 +109,7 @@ impl Preview {
         let outcome = forecast.filter(|forecast| forecast.outcome.is_some()).map(outcome_of).or_else(|| {
             let settings = Settings { now: real_now(), ..Settings::default() };
             let situation = Situation::recorded(before.clone(), settings, Premises::default());
-            Some(
-                situation
-                    .predict_after(&situation.with_configuration_of(&after), &Events::default())
-                    .ok()?
-                    .outcome
-                    .without_old_outages(),
-            )
+            situation.difference_to(&situation.with_configuration_of(&after)).ok()
         });
         let elements = before.resources().into_iter().flat_map(ElementRef::descendants);
         let parts = elements.filter(|element| element.id() == Some(resource)).flat_map(ElementRef::descendants);

@@ -16,9 +16,10 @@ impl Controller {
     /// on them. `has_exclusive_quorum`: no two partitions can have quorum at once.
     pub(crate) fn for_scenario(cib: &Cib, nodes: &[&str], has_exclusive_quorum: bool, now: Time) -> Result<Self, Error> {
         let begin = Clock::starting_at(now).now();
-        let timeout_ms = watchdog_timeout_ms(cib, begin.epoch_s).map(|_| WATCHDOG_MS);
-        let watchdogs = nodes.iter().filter_map(|&node| Some((node.to_owned(), timeout_ms?))).collect();
         let document = Document::new(cib).map_err(Error::refused)?;
+        let has_watchdogs = document.named_option(&["have-watchdog"]).is_some_and(pengine::cib::is_true);
+        let timeout_ms = (has_watchdogs || watchdog_timeout_ms(cib, begin.epoch_s).is_some()).then_some(WATCHDOG_MS);
+        let watchdogs = nodes.iter().filter_map(|&node| Some((node.to_owned(), timeout_ms?))).collect();
         let mut core = Core::resume(on_no_node(), document, ResumeState { watchdogs, ..ResumeState::default() }, begin);
         core.set_corosync(CorosyncState { has_exclusive_quorum, ..CorosyncState::default() });
         let mut controller = Self::with_core(core, now);

@@ -139,7 +139,7 @@ impl Document {
     }
 
     /// The value of any option with these names, the newest first.
-    pub(super) fn named_option(&self, names: &[&str]) -> Option<&str> {
+    pub(crate) fn named_option(&self, names: &[&str]) -> Option<&str> {
         names.iter().find_map(|name| self.options.named(name))
     }
 

@@ -40,8 +40,13 @@ impl Verdict {
     /// What keeps the cluster from acting, and what is down. `status` has the last known roles.
     #[must_use]
     pub fn outage(&self, status: &ClusterStatus, groups: &Groups) -> Outcome {
-        let placed: BTreeSet<&str> =
-            status.resources.iter().filter(|found| found.node.is_some()).map(|found| base_name(&found.id)).collect();
+        let online: BTreeSet<&String> = status.nodes.iter().filter(|node| node.online).map(|node| &node.name).collect();
+        let placed: BTreeSet<&str> = status
+            .resources
+            .iter()
+            .filter(|found| found.node.iter().any(|node| online.contains(node)))
+            .map(|found| base_name(&found.id))
+            .collect();
         let mut kinds = BTreeMap::new();
         for Shortfall { resource, wanted, .. } in self.issues.iter().filter_map(Issue::shortfall) {
             match wanted {

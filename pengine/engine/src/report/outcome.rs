@@ -221,7 +221,7 @@ impl Override {
                 (&**name, ["out of maintenance", "in maintenance"])
             }
             Self::Standby { node } => (&**node, ["out of standby", "in standby"]),
-            Self::Unmanaged { resource } => (&**resource, ["no longer unmanaged", "unmanaged"]),
+            Self::Unmanaged { resource } => (&**resource, ["managed again", "unmanaged"]),
         };
         format!("{subject} {} {}.", if is_future { "would be" } else { "is now" }, if begins { after } else { before })
     }

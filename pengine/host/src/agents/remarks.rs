@@ -94,8 +94,8 @@ impl AgentCatalog {
                         // The change of another setting is no occasion to repeat this.
                         (None, None) if old.is_some() => continue,
                         (None, None) => RemarkKind::Absent,
-                        (None, Some(_)) => RemarkKind::Misspelt,
-                        (Some(_), None) => RemarkKind::Doubtful,
+                        (None, Some(meant)) if is_slip(&agent.to_string(), meant) => RemarkKind::Misspelt,
+                        (None, Some(_)) | (Some(_), None) => RemarkKind::Doubtful,
                     };
                     remark(kind, format!("{error}{}", suggestion(meant.as_deref())));
                 }
@@ -109,6 +109,12 @@ impl AgentCatalog {
     pub fn meant_by(&self, agent: &AgentName) -> Option<String> {
         self.find(&agent.type_name).first().map(ToString::to_string).or_else(|| self.similar(&agent.to_string()))
     }
+}
+
+/// Whether two names differ by one letter. With a digit, or by more, they may well be those of two agents.
+fn is_slip(name: &str, meant: &str) -> bool {
+    let digits = |text: &str| String::from_iter(text.chars().filter(char::is_ascii_digit));
+    strsim::damerau_levenshtein(&name.to_lowercase(), &meant.to_lowercase()) <= 1 && digits(name) == digits(meant)
 }
 
 /// What is wrong with the parameters of a primitive or template.

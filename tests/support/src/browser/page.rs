@@ -165,7 +165,7 @@ impl Page {
                 Ok(None) => String::new(),
                 Err(error) => error,
             };
-            if begin.elapsed() > PATIENCE {
+            if begin.elapsed() > crate::sample::number_in("PENGINE_PAGE_SECONDS").map_or(PATIENCE, Duration::from_secs) {
                 panic!("still no {what} at {}\n{problem}\n{}", self.browser.get("/url").await.unwrap(), self.text().await);
             }
             tokio::time::sleep(PAUSE.max(pause(begin.elapsed(), asked.elapsed()))).await;

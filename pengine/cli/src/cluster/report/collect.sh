@@ -37,7 +37,7 @@ journal() {
 
 [ "$(id -u)" = 0 ] || echo "files and logs may be missing, because they were not collected as root." >>gaps.txt
 
-if ! timeout 30 cibadmin --query </dev/null >cib.xml 2>/dev/null; then
+if ! timeout 30 cibadmin --query </dev/null >cib.xml 2>/dev/null && ! timeout 30 pengine cib query </dev/null >cib.xml 2>/dev/null; then
   rm cib.xml
   echo "cib.xml is missing, because cibadmin has failed or did not answer." >>gaps.txt
 fi

@@ -6,8 +6,9 @@ use super::dependencies::{ends_without_primary, stops_under_another};
 use super::ties::{Ties, below, ids_in, is_device};
 use super::{Act, Aim, Course, Step};
 use crate::agent::{Need, has_need, is_state_attribute};
-use crate::analysis::explain::{Change, DRBD_CONSTRAINT, Measure, ValueList};
+use crate::analysis::explain::{Change, Condition, DRBD_CONSTRAINT, Measure, ValueList};
 use crate::analysis::record::Entry;
+use crate::analysis::wanted::condition_of_cleanup;
 use crate::cib::names_in;
 use crate::cib::{ConfiguredResource, ElementRef, KnownOption, is_instance, is_true, parse_integer};
 use crate::model::Role;
@@ -141,6 +142,17 @@ fn has_failed_stop(ties: &Ties<'_>, resource: Option<ElementRef<'_>>) -> bool {
     let failed = Entry::all_below(ties.cib.root()).filter(|entry| entry.operation() == "stop" && entry.has_failed());
     let mut failed = failed.filter_map(|entry| entry.element().parent()?.id());
     failed.any(|name| resource.is_none_or(|resource| ids_in(resource).any(|id| is_instance(name, id))))
+}
+
+/// Whether a course starts an instance again whose agent refuses that if it was the primary. No CIB shows whether it was.
+pub(super) fn may_start_former_primary(ties: &Ties<'_>, course: &Course) -> bool {
+    let was_stopped = |step: &Step| {
+        let stops = Entry::all_below(ties.cib.root()).filter(|entry| entry.operation() == "stop").map(|entry| entry.element());
+        let mut here = stops.filter(|stop| stop.attr("on_node") == Some(&step.node)).filter_map(|stop| stop.parent()?.id());
+        here.any(|name| is_instance(name, &step.subject))
+    };
+    let mut starts = course.steps.iter().filter(|step| step.act == Act::Start && !ties.course.steps.contains(step));
+    starts.any(|step| condition_of_cleanup(ties.cluster, &step.subject) == Condition::DataRepaired && was_stopped(step))
 }
 
 /// The danger of removing or loosening a constraint.

@@ -6,7 +6,7 @@ use super::blame::is_blamed;
 use super::candidate::{Candidate, Kind};
 use super::dependencies::{changes_dependency, loosens};
 use super::effects::{SideEffect, loses_subject, side_effects};
-use super::harm::danger;
+use super::harm::{danger, may_start_former_primary};
 use super::ties::Ties;
 use super::{Course, Effort, Events, Expectations, Future, Solution};
 use crate::analysis::audit::situation::settled;
@@ -234,7 +234,10 @@ impl Trials<'_> {
         let solution = Solution {
             measure: measure.clone(),
             spots: measure.steps().iter().map(|step| Spot::of(step, bench.cib)).collect(),
-            condition: candidate.condition.or(loosens.then_some(Condition::Independent)),
+            condition: candidate
+                .condition
+                .or(loosens.then_some(Condition::Independent))
+                .or_else(|| may_start_former_primary(self.ties, course).then_some(Condition::FormerPrimaryRepaired)),
             effects: self.expectations.effects(&future),
             also: side_effects(bench.course, course, &self.ties.subjects),
             danger: danger(self.ties, measure, course),

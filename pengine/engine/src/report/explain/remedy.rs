@@ -155,6 +155,9 @@ pub(super) fn condition_text(condition: Condition) -> &'static str {
         Condition::DataRepaired => {
             "after fixing the cause and, if this instance was the primary, repairing its data (see \"A PostgreSQL cluster\" in the manual): "
         }
+        Condition::FormerPrimaryRepaired => {
+            "after repairing the data of a former primary (see \"A PostgreSQL cluster\" in the manual): "
+        }
         Condition::DaemonIsBack => "only once the daemon on that node is running again, or else the node is fenced: ",
         Condition::TestCluster => "only in a test cluster: ",
         Condition::GoodData => "only if the node to be promoted has up-to-date data: ",

@@ -1,6 +1,6 @@
 //! Groups the decisions that follow from one event, and finds what they came to: what was down, and for how long.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::cause::{Cause, NodeChange, causes};
 use super::log::{LogEntry, add_downtimes};
@@ -8,6 +8,7 @@ use super::moment::Moment;
 use super::outcome::{Course, Outcome as Progress};
 use super::steps::outcome_steps;
 use crate::analysis::outcome::{EffectKind, Outcome, Step};
+use crate::read::history::matching::base_name;
 
 /// A new plan that comes so many seconds after the last action begins a new incident.
 pub(super) const PAUSE_S: i64 = 60;
@@ -39,6 +40,8 @@ pub(super) struct OpenIncident<'m> {
     unfinished: Vec<&'m str>,
     /// When the cluster first saw that each primitive was down or had no primary.
     down_since: BTreeMap<String, i64>,
+    /// The primitives that have failed or were stopped in this incident.
+    hit: BTreeSet<String>,
 }
 
 fn is_failure(cause: &Cause) -> bool {
@@ -54,8 +57,8 @@ impl<'m> OpenIncident<'m> {
             let since = |name: &str| Some((name.to_owned(), *earlier.down_since.get(name)?));
             down_since.extend(left.resources(EffectKind::is_outage).into_iter().filter_map(since));
         }
-        let (steps, actions, unfinished) = Default::default();
-        Self { input, is_failure: false, first, last: first, steps, shown: 0, actions, unfinished, down_since }
+        let (steps, actions, unfinished, hit) = Default::default();
+        Self { input, is_failure: false, first, last: first, steps, shown: 0, actions, unfinished, down_since, hit }
     }
 
     /// Whether the next moment belongs to it. What people do begins a new incident, and so does a new failure after the recovery.
@@ -80,9 +83,19 @@ impl<'m> OpenIncident<'m> {
     /// Adds a moment, with what became of its plan.
     pub fn add(&mut self, course: &Course<'m, impl Iterator<Item = &'m Moment> + Clone>) {
         let now = course.now;
-        self.is_failure |= causes(course.before, now, Vec::new()).iter().any(is_failure);
-        for name in now.layout.interrupted() {
-            self.down_since.entry(name.to_owned()).or_insert(now.time);
+        let causes = causes(course.before, now, Vec::new());
+        self.is_failure |= causes.iter().any(is_failure);
+        // Without fencing, the scheduler forgets at once what ran on a lost node.
+        let is_lost = |node: &String| {
+            causes.iter().any(|cause| matches!(cause, Cause::Node { node: lost, change: NodeChange::Lost } if lost == node))
+        };
+        let is_active = |name: &str, node: &str| now.records.get(name, node).is_some_and(|record| record.is_active);
+        let on_lost_nodes = now.records.places().filter(|(name, node)| is_lost(node) && is_active(name, node));
+        let known: BTreeSet<&str> = course.before.iter().flat_map(|before| before.layout.interrupted()).collect();
+        for name in
+            now.layout.interrupted().filter(|name| !known.contains(name)).chain(on_lost_nodes.map(|(name, _)| base_name(name)))
+        {
+            self.interrupt(name, now.time);
         }
         (self.last, self.shown) = (now, self.steps.len());
         self.unfinished.clear();
@@ -101,10 +114,15 @@ impl<'m> OpenIncident<'m> {
         // A later input may not show a stop, because it has only the last operation.
         for step in steps.iter().filter(|step| step.interrupts()) {
             let logged = actions.iter().find(|entry| entry.step().is_some_and(|own| own == *step));
-            self.down_since.entry(step.subject.clone()).or_insert(logged.map_or(now.time, |entry| entry.time));
+            self.interrupt(&step.subject, logged.map_or(now.time, |entry| entry.time));
         }
         self.steps.extend(steps);
         self.actions.extend(actions);
+    }
+
+    fn interrupt(&mut self, name: &str, time: i64) {
+        self.down_since.entry(name.to_owned()).or_insert(time);
+        self.hit.insert(name.to_owned());
     }
 
     fn outcome(&self) -> Outcome {
@@ -117,7 +135,7 @@ impl<'m> OpenIncident<'m> {
         let is_open = |name: &String| self.unfinished.contains(&name.as_str()) && !self.last.marks.is_present;
         outcome.unfenced.retain(|node| !is_open(node) || self.last.marks.unfenced.contains(node));
         // A resource that has never run, or that an earlier incident has left down, is no part of this one.
-        let is_own = |name: &String| self.down_since.get(name).is_some_and(|&since| since >= self.first.time);
+        let is_own = |name: &String| self.hit.contains(name);
         let is_blocked = outcome.is_blocked();
         outcome.effects.retain(|effect| {
             !effect.kind.is_outage()

@@ -56,10 +56,12 @@ impl Decisions {
     #[doc(hidden)]
     #[must_use]
     pub fn to_text_by_incident(&self, time_text: impl Fn(i64) -> String, clues: impl Fn(&[Decision]) -> Vec<String>) -> String {
-        let (width, mut text) = (self.input_width(), String::new());
+        // In a split cluster, the decisions of two incidents alternate.
+        let (width, mut text, mut told) = (self.input_width(), String::new(), std::collections::BTreeSet::new());
         for decisions in self.transitions.chunk_by(|one, next| one.incident == next.incident) {
             if let [first @ Decision { incident: Some(incident), .. }, ..] = decisions
                 && incident.is_failure
+                && told.insert(&incident.input)
             {
                 let sentences = incident.outcome.sentences(Tense::Past);
                 if !sentences.is_empty() {

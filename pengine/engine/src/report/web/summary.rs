@@ -111,7 +111,10 @@ fn problems(outcome: &Outcome, maintenance: bool, failed: usize, nodes: &[Node<'
 
 /// Returns the class and the text of the line that says whether the cluster is healthy.
 fn headline(outcome: &Outcome, problems: &[String], mistakes: usize) -> (&'static str, String) {
-    let sentences = outcome.sentences(Tense::Future);
+    // Beside the present state, "is fenced" would read as if that were done.
+    let due = Outcome { unfenced: outcome.fenced.clone(), ..Outcome::default() }.obstacle_text(Tense::Present);
+    let sentences =
+        Vec::from_iter(due.into_iter().chain(Outcome { fenced: Vec::new(), ..outcome.clone() }.sentences(Tense::Future)));
     if outcome.is_alarming() || !outcome.fenced.is_empty() || !problems.is_empty() {
         return ("bad", [&sentences, problems].concat().join(" "));
     }

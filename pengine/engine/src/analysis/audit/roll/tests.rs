@@ -85,7 +85,7 @@ fn a_service_without_another_node_is_an_obstacle_unless_its_loss_is_accepted() {
     let cib = running(&format!("{WEB}location only web rule -inf: #uname ne a\n"));
     assert_eq!(obstacles(&cib, &Premises::default()), ["web has nowhere else to run while a is away"]);
     let turns = turns(&cib, None, &Premises::default().accepting_loss_of("web"));
-    assert_eq!(turns.iter().flat_map(Turn::effect_texts).collect::<Vec<_>>(), ["web is unavailable until a is back"]);
+    assert_eq!(turns.last().map(Turn::effect_texts).unwrap(), ["While a is away: web stops, and stays down."]);
     assert!(turns.iter().all(|turn| turn.obstacles.is_empty()));
 }
 

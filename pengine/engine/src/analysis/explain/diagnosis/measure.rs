@@ -45,6 +45,8 @@ pub enum Condition {
     DataRepaired,
     /// The daemon of the node has to run again, or else the node is fenced.
     DaemonIsBack,
+    /// The data of a stopped instance has to be repaired if that was the primary.
+    FormerPrimaryRepaired,
 }
 
 /// A change of the cluster.

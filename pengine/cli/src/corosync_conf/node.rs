@@ -1,22 +1,25 @@
 //! Nodes as the command line and corosync.conf describe them.
 
+use std::fs;
 use std::net::{IpAddr, UdpSocket};
 use std::str::FromStr;
 
+use crate::{CommandError, status};
+
 /// The maximum number of links in corosync.
-pub(super) const MAX_LINKS: usize = 8;
+pub(crate) const MAX_LINKS: usize = 8;
 
 /// A node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Node {
-    pub(super) name: String,
+pub(crate) struct Node {
+    pub(crate) name: String,
     /// The node's address on each link of corosync. The first one is also for ssh.
-    pub(super) addresses: Vec<String>,
+    pub(crate) addresses: Vec<String>,
 }
 
 /// An error in the description of nodes.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub(super) enum NodeError {
+pub(crate) enum NodeError {
     #[error("'{0}' can't be a node's name: use letters, digits, '-', '_' and '.'")]
     Name(String),
     #[error("'{0}' is not an address: use an IP address or a host name")]
@@ -35,7 +38,7 @@ pub(super) enum NodeError {
 
 /// A number of addresses, for messages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Addresses(usize);
+pub(crate) struct Addresses(usize);
 
 impl std::fmt::Display for Addresses {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -55,7 +58,7 @@ impl FromStr for Node {
 }
 
 impl Node {
-    pub(super) fn new(name: &str, addresses: Vec<String>) -> Result<Self, NodeError> {
+    pub(crate) fn new(name: &str, addresses: Vec<String>) -> Result<Self, NodeError> {
         if !is_word(name, "-_.") {
             return Err(NodeError::Name(name.to_owned()));
         }
@@ -69,22 +72,22 @@ impl Node {
     }
 
     /// Returns the address for ssh.
-    pub(super) fn address(&self) -> &str {
+    pub(crate) fn address(&self) -> &str {
         self.addresses.first().unwrap_or(&self.name)
     }
 
     /// Whether this host name is the node's. As in corosync, the domain doesn't matter.
-    pub(super) fn is_host(&self, host: &str) -> bool {
+    pub(crate) fn is_host(&self, host: &str) -> bool {
         without_domain(&self.name).eq_ignore_ascii_case(without_domain(host))
     }
 
     /// Whether corosync's list has only an IP address for the node. The cluster then uses its host name.
-    pub(super) fn is_nameless(&self) -> bool {
+    pub(crate) fn is_nameless(&self) -> bool {
         self.name.parse::<IpAddr>().is_ok()
     }
 
     /// Whether the node has only loopback addresses, so that no other machine can reach it.
-    pub(super) fn is_unreachable(&self) -> bool {
+    pub(crate) fn is_unreachable(&self) -> bool {
         let is_loopback = |address: &str| match address.parse::<IpAddr>() {
             Ok(address) => address.is_loopback(),
             Err(_) => address == "localhost",
@@ -93,13 +96,28 @@ impl Node {
     }
 }
 
+/// Returns the host name of this machine.
+pub(crate) fn host_name() -> Result<String, CommandError> {
+    let name = fs::read_to_string("/proc/sys/kernel/hostname").map_err(|error| {
+        CommandError::new(
+            status::USAGE,
+            format_args!("can't read the host name: {error}; specify this machine's node name with --here"),
+        )
+    })?;
+    let name = name.trim().to_owned();
+    if name.is_empty() {
+        return Err(CommandError::new(status::USAGE, "this machine has no host name; specify its node name with --here"));
+    }
+    Ok(name)
+}
+
 /// The node that a host name stands for. Names that differ only in their domains need an exact match.
-pub(super) fn of_host<'a>(nodes: &'a [Node], host: &str) -> Option<&'a Node> {
+pub(crate) fn of_host<'a>(nodes: &'a [Node], host: &str) -> Option<&'a Node> {
     nodes.iter().find(|node| node.name.eq_ignore_ascii_case(host)).or_else(|| only(nodes, |node| node.is_host(host)))
 }
 
 /// The node whose address this machine has. With `ip_nonlocal_bind` each address can be bound, and then there is no answer.
-pub(super) fn with_local_address(nodes: &[Node]) -> Option<&Node> {
+pub(crate) fn with_local_address(nodes: &[Node]) -> Option<&Node> {
     only(nodes, |node| UdpSocket::bind((node.address(), 0)).is_ok())
 }
 
@@ -109,7 +127,7 @@ fn only(nodes: &[Node], is_wanted: impl Fn(&Node) -> bool) -> Option<&Node> {
 }
 
 /// Checks that names and addresses are unique, and that each node has an address for each link.
-pub(super) fn check(nodes: &[Node]) -> Result<(), NodeError> {
+pub(crate) fn check(nodes: &[Node]) -> Result<(), NodeError> {
     for (at, node) in nodes.iter().enumerate() {
         if let Some((_, address)) =
             node.addresses.iter().enumerate().find(|&(link, address)| node.addresses[..link].contains(address))

@@ -1,8 +1,10 @@
 //! Reads and writes corosync.conf: sections with names and values. Lines that aren't changed stay as they were read.
 
+pub(crate) mod node;
+
 use std::fmt;
 
-use super::node::{MAX_LINKS, Node};
+use self::node::{MAX_LINKS, Node};
 
 /// Corosync's default `token`, in milliseconds.
 const TOKEN_MS: u64 = 3000;
@@ -39,7 +41,7 @@ pub(crate) struct ParseError {
 
 impl Section {
     /// Makes the configuration of a new cluster.
-    pub(super) fn new(cluster: &str, nodes: &[Node]) -> Self {
+    pub(crate) fn new(cluster: &str, nodes: &[Node]) -> Self {
         let section = |values: &[(&str, &str)]| Self {
             entries: values.iter().map(|(name, value)| Entry::Value((*name).to_owned(), (*value).to_owned(), None)).collect(),
             braces: None,
@@ -65,7 +67,7 @@ impl Section {
     }
 
     /// Shortens the time for agreeing on the members, if there are two nodes. The one that is left has nobody to agree with.
-    pub(super) fn with_consensus_of_pair(mut self) -> Self {
+    pub(crate) fn with_consensus_of_pair(mut self) -> Self {
         if self.nodes().len() == 2 {
             self.set("totem", "consensus", &PAIR_CONSENSUS_MS.to_string());
             let links: Vec<usize> = self.node_sections().take(1).flat_map(links).map(|(link, _)| link).collect();
@@ -122,7 +124,7 @@ impl Section {
     }
 
     /// Sets a value in a section. Creates the section if it is missing.
-    pub(super) fn set(&mut self, section: &str, name: &str, value: &str) {
+    pub(crate) fn set(&mut self, section: &str, name: &str, value: &str) {
         if self.section_mut(section).is_none() {
             self.entries.push(Entry::Section(section.to_owned(), Self::default()));
         }
@@ -132,7 +134,7 @@ impl Section {
     }
 
     /// Sets a value of a node.
-    pub(super) fn set_of_node(&mut self, node: &str, name: &str, value: &str) {
+    pub(crate) fn set_of_node(&mut self, node: &str, name: &str, value: &str) {
         let nodes = self.section_mut("nodelist").into_iter().flat_map(|list| &mut list.entries);
         for entry in nodes {
             if let Entry::Section(_, section) = entry
@@ -144,7 +146,7 @@ impl Section {
     }
 
     /// Sets the UDP port of a link.
-    pub(super) fn set_port(&mut self, link: usize, port: u16) {
+    pub(crate) fn set_port(&mut self, link: usize, port: u16) {
         let mut interface = Self::default();
         interface.set_value("linknumber", &link.to_string());
         interface.set_value("mcastport", &port.to_string());
@@ -192,12 +194,12 @@ impl Section {
     }
 
     /// Whether an option of the quorum section, such as `two_node`, is switched on.
-    pub(super) fn has_quorum_flag(&self, name: &str) -> bool {
+    pub(crate) fn has_quorum_flag(&self, name: &str) -> bool {
         self.section("quorum").and_then(|quorum| quorum.number(name)).is_some_and(|flag| flag != 0)
     }
 
     /// Whether a cold start has quorum only when all nodes have met. `two_node` makes that the default.
-    pub(super) fn waits_for_all(&self) -> bool {
+    pub(crate) fn waits_for_all(&self) -> bool {
         let own = self.section("quorum").and_then(|quorum| quorum.number("wait_for_all"));
         own.map_or_else(|| self.has_quorum_flag("two_node"), |flag| flag != 0)
     }
@@ -239,16 +241,16 @@ impl Section {
     }
 
     /// Whether the secret key is in the configuration itself.
-    pub(super) fn contains_key(&self) -> bool {
+    pub(crate) fn contains_key(&self) -> bool {
         self.sections("totem").any(|totem| totem.value("key").is_some())
     }
 
     /// The file of the secret key, if the configuration names one.
-    pub(super) fn key_file(&self) -> Option<&str> {
+    pub(crate) fn key_file(&self) -> Option<&str> {
         self.sections("totem").filter_map(|totem| totem.value("keyfile")).last()
     }
 
-    pub(super) fn id_of(&self, name: &str) -> Option<&str> {
+    pub(crate) fn id_of(&self, name: &str) -> Option<&str> {
         self.node_section(name)?.value("nodeid")
     }
 
@@ -257,7 +259,7 @@ impl Section {
     }
 
     /// Returns the nodes of the cluster.
-    pub(super) fn nodes(&self) -> Vec<Node> {
+    pub(crate) fn nodes(&self) -> Vec<Node> {
         let node = |node: &Self| {
             let addresses: Vec<String> = links(node).map(|(_, address)| address.to_owned()).collect();
             let name = name_of(node)?.to_owned();
@@ -267,7 +269,7 @@ impl Section {
     }
 
     /// Whether both configurations are of the same cluster: they have the same cluster name and share a node.
-    pub(super) fn is_of_same_cluster(&self, other: &Self) -> bool {
+    pub(crate) fn is_of_same_cluster(&self, other: &Self) -> bool {
         let name = |all: &Self| all.section("totem").and_then(|totem| totem.value("cluster_name")).map(str::to_owned);
         let other_nodes = other.nodes();
         name(self) == name(other) && self.nodes().iter().any(|node| other_nodes.contains(node))
@@ -278,7 +280,7 @@ impl Section {
     }
 
     /// Adds a node with the next free id and an address for each link.
-    pub(super) fn add_node(&mut self, node: &Node) {
+    pub(crate) fn add_node(&mut self, node: &Node) {
         let ids: Vec<u64> = self.node_sections().filter_map(|node| node.number("nodeid")).collect();
         // The ids of knet have 16 bits.
         let (next, limit) = (ids.iter().max().map_or(1, |id| id.saturating_add(1)), u64::from(u16::MAX));
@@ -300,7 +302,7 @@ impl Section {
     }
 
     /// Removes a node with its votes.
-    pub(super) fn remove_node(&mut self, name: &str) {
+    pub(crate) fn remove_node(&mut self, name: &str) {
         let Some(node) = self.node_section(name) else { return };
         let votes: u32 = node.value("quorum_votes").and_then(|votes| votes.parse().ok()).unwrap_or(1);
         if let Some(list) = self.section_mut("nodelist") {

@@ -1,0 +1,33 @@
+//! After an event, `status`, the banner, Nagios, the metrics and `history` agree on what is down.
+
+use pengine_testing::expected::unfolded;
+
+use super::predictions::{Event, Story};
+use super::reading::{first_line, outages, paragraph};
+use super::subjects::Names;
+use super::{Findings, Live, Subject};
+
+pub fn judge(subject: &Subject, live: &Live, story: &Story, found: &mut Findings) {
+    let run = |line| live.program.run(line).text;
+    let metrics = live.metrics();
+    let down = metrics.lines().filter_map(|line| line.strip_prefix("pengine_resource_outage{resource=\"")?.strip_suffix("\"} 1"));
+    let down: Names = down.flat_map(|name| subject.members(name)).collect();
+    // What stops because a resource was told to stop is no outage.
+    let is_complete = story.lost().is_subset(&down) || matches!(story.event, Event::Stop(_));
+    found.require(is_complete && down.is_subset(&story.missing(subject)), "1 metrics", || format!("{down:?}\n  {story:?}"));
+    let page = live.page("/");
+    for (who, line) in [
+        ("1 status", first_line(&run("pengine status"))),
+        ("1 Nagios", first_line(&run("pengine status --nagios"))),
+        ("1 banner", paragraph(&page, "class=\"headline\"")),
+    ] {
+        let said = outages(subject, &line);
+        let agrees = if line.contains(" more ") { said.is_subset(&down) } else { said == down };
+        found.require(agrees, who, || format!("{line}\n  but the metrics have {down:?}"));
+    }
+    if !story.event.failed_nodes().is_empty() {
+        let history = unfolded(&run("pengine history"));
+        let incidents = Vec::from_iter(history.iter().filter_map(|line| Some(line.split_once("Incident: ")?.1)));
+        story.judge_outages(subject, "1 history", &incidents.join(" "), found);
+    }
+}

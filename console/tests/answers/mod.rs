@@ -1,0 +1,92 @@
+//! Four judges compare the real outputs of the commands with each other, and with what a practice cluster does.
+//!
+//! `PENGINE_ANSWERS` is the number of random clusters, and `PENGINE_CASE` chooses clusters by their names, with commas between them.
+
+mod aftermath;
+mod live;
+mod predictions;
+mod reading;
+mod remedies;
+mod sources;
+mod spellings;
+mod subjects;
+
+use std::fmt::Debug;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Mutex;
+
+use pengine_testing::{needs, sample};
+
+use live::{Live, Program};
+use subjects::Subject;
+
+/// Why a cluster can't be judged any further.
+type LeftOut = &'static str;
+
+/// The disagreements about one cluster.
+#[derive(Default)]
+struct Findings(Vec<String>);
+
+impl Findings {
+    fn require(&mut self, holds: bool, who: &str, details: impl FnOnce() -> String) {
+        self.0.extend((!holds).then(|| format!("[{who}] {}", details())));
+    }
+
+    fn compare<T: PartialEq + Debug>(&mut self, who: &str, said: &T, expected: &T) {
+        self.require(said == expected, who, || format!("{said:?}\n  instead of {expected:?}"));
+    }
+}
+
+fn judge(subject: &Subject, found: &mut Findings) -> Result<(), LeftOut> {
+    let mut chance = fastrand::Rng::with_seed(subject.seed);
+    spellings::judge(subject, &mut chance, found);
+    let live = Live::start(subject)?;
+    let story = predictions::judge(subject, &live, &mut chance, found)?;
+    aftermath::judge(subject, &live, &story, found);
+    sources::judge(&live, &story, &mut chance, found);
+    remedies::judge(subject, &live, &story, &mut chance, found)
+}
+
+fn judge_all(subjects: impl Iterator<Item = Subject> + Send) {
+    Program::require();
+    let chosen = std::env::var("PENGINE_CASE").ok();
+    let queue = Mutex::new(
+        subjects.filter(|subject| chosen.as_ref().is_none_or(|names| names.split(',').any(|name| name == subject.name))),
+    );
+    let work = || {
+        let results = std::iter::from_fn(|| queue.lock().unwrap().next()).map(|subject| {
+            let mut found = Findings::default();
+            let result = catch_unwind(AssertUnwindSafe(|| judge(&subject, &mut found)));
+            found.require(result.is_ok(), "unreadable", || "see the message above".to_owned());
+            let left_out = result.ok().and_then(Result::err);
+            left_out.iter().for_each(|reason| println!("{} is left out, because {reason}", subject.name));
+            found.0.iter().for_each(|finding| println!("PENGINE_CASE={} {finding}", subject.name));
+            (found.0.len(), left_out.is_some())
+        });
+        Vec::from_iter(results)
+    };
+    let results = std::thread::scope(|scope| [(); 3].map(|()| scope.spawn(work)).map(|thread| thread.join().unwrap()).concat());
+    let disagreements: usize = results.iter().map(|(count, _)| count).sum();
+    let left_out = results.iter().filter(|(_, is_left_out)| *is_left_out).count();
+    println!("{} clusters, {left_out} left out, {disagreements} disagreements", results.len());
+    assert_eq!(disagreements, 0);
+    assert!(left_out <= 2 + results.len() / 10, "too many clusters are left out");
+}
+
+#[test]
+fn of_fixtures_and_questions() {
+    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let folders = ["fixtures", "pengine/tests/questions", "pengine/tests/files"].map(|folder| root.join(folder));
+    judge_all(folders.iter().flat_map(|folder| Subject::in_folder(folder)).step_by(sample::step()));
+}
+
+#[test]
+fn of_recorded_questions() {
+    judge_all(Subject::in_folder(&needs::recorded_with("PENGINE_QUESTIONS", "cases/questions", ".")).step_by(sample::step()));
+}
+
+#[test]
+fn of_random_clusters() {
+    let first = sample::number_in("PENGINE_SEED").unwrap_or(0);
+    judge_all((first..).filter_map(Subject::random).take(sample::count("PENGINE_ANSWERS", 32).try_into().unwrap()));
+}

@@ -1,0 +1,285 @@
+//! The same question, every command: each prediction of a failure or a change agrees with what the cluster then does.
+
+use fastrand::Rng;
+use pengine::Cib;
+use pengine::config::Config;
+use pengine_controller::simulated_agents::Agents;
+use pengine_controller::{Change, Controller, Time};
+use pengine_practice::Places;
+use serde_json::{Value, json};
+
+use super::reading::{first_line, list, named, names, outages, paragraph};
+use super::subjects::Names;
+use super::{Findings, LeftOut, Live, Subject};
+
+#[derive(Debug)]
+pub enum Event {
+    Failure(Vec<String>),
+    Standby(String),
+    Stop(String),
+    Ban(String, String),
+}
+
+/// An event, and what really ran before and after it.
+#[derive(Debug)]
+pub struct Story {
+    pub event: Event,
+    pub before: Places,
+    pub after: Places,
+}
+
+impl Event {
+    fn draw(subject: &Subject, before: &Places, chance: &mut Rng) -> Self {
+        let mut nodes = subject.nodes();
+        chance.shuffle(&mut nodes);
+        let is_plain = |name: &&String| subject.cib.section("resources").unwrap().children().any(|top| top.id() == Some(name));
+        let plain = before.iter().filter(|(name, _)| is_plain(name)).filter_map(|(name, on)| Some((name, on.keys().next()?)));
+        match (chance.u8(..10), chance.choice(Vec::from_iter(plain))) {
+            (0..2, _) if nodes.len() > 2 => Self::Failure(nodes[..2].to_vec()),
+            (0..6, _) if nodes.len() > 1 => Self::Failure(nodes[..1].to_vec()),
+            (6, _) => Self::Stop(chance.choice(subject.services()).unwrap()),
+            (7, Some((name, node))) => Self::Ban(name.clone(), node.clone()),
+            _ => Self::Standby(nodes.remove(0)),
+        }
+    }
+
+    /// The command that makes it, and the same for the library.
+    fn change(&self) -> Option<(String, Change)> {
+        match self {
+            Self::Failure(_) => None,
+            Self::Standby(node) => Some((format!("pengine node standby {node}"), Change::standby(node, true))),
+            Self::Stop(name) => Some((format!("pengine resource stop {name}"), Change::stop(name))),
+            Self::Ban(name, node) => Some((format!("pengine resource ban {name} {node}"), Change::ban(name, node))),
+        }
+    }
+
+    fn in_scenario(&self) -> String {
+        match self {
+            Self::Failure(nodes) => format!("fail node {}", nodes.join(" ")),
+            Self::Standby(node) => format!("standby {node}"),
+            Self::Stop(name) => format!("stop {name}"),
+            Self::Ban(name, node) => format!("ban {name} from {node}"),
+        }
+    }
+
+    fn in_audit(&self) -> Option<Value> {
+        match self {
+            Self::Failure(nodes) if nodes.len() == 1 => Some(json!({"kind": "node_failure", "node": nodes[0]})),
+            Self::Standby(node) => Some(json!({"kind": "standby", "node": node})),
+            _ => None,
+        }
+    }
+
+    fn in_what_if(&self) -> Option<String> {
+        match self {
+            Self::Failure(nodes) => Some(Vec::from_iter(nodes.iter().map(|node| format!("node:{node}=fails"))).join("&")),
+            Self::Standby(node) => Some(format!("node:{node}=standby")),
+            _ => None,
+        }
+    }
+
+    pub fn failed_nodes(&self) -> &[String] {
+        if let Self::Failure(nodes) = self { nodes } else { &[] }
+    }
+}
+
+pub fn primaries(places: &Places, name: &str) -> Names {
+    places[name].iter().filter(|(_, is_promoted)| **is_promoted).map(|(node, _)| node.clone()).collect()
+}
+
+/// The services that ran, or had a primary, and no longer do.
+pub fn lost(before: &Places, after: &Places) -> Names {
+    let level = |places: &Places, name: &str| places.get(name).and_then(|nodes| nodes.values().max().copied());
+    before.keys().filter(|name| level(after, name) < level(before, name)).cloned().collect()
+}
+
+impl Story {
+    /// What is lost without having been told to stop.
+    pub fn lost(&self) -> Names {
+        let mut lost = lost(&self.before, &self.after);
+        lost.retain(|name| !matches!(&self.event, Event::Stop(stopped) if stopped == name));
+        lost
+    }
+
+    /// The services that don't run in the end, or could have a primary and have none.
+    pub fn missing(&self, subject: &Subject) -> Names {
+        let marks = subject.elements("nvpair").filter(|pair| pair.attr("name") == Some("promotable"));
+        let clones =
+            marks.filter_map(|pair| pair.parent()?.parent()).chain(subject.elements("master")).chain(subject.elements("bundle"));
+        let promotable: Names = clones.flat_map(|clone| subject.members(clone.id().unwrap())).collect();
+        let is_missing = |name: &&String| {
+            self.after[*name].is_empty() || promotable.contains(*name) && primaries(&self.after, name).is_empty()
+        };
+        self.after.keys().filter(is_missing).cloned().collect()
+    }
+
+    /// Requires that a line names all that is lost, and calls nothing down that works.
+    pub fn judge_outages(&self, subject: &Subject, who: &str, line: &str, found: &mut Findings) {
+        let said = outages(subject, line);
+        let is_complete = self.lost().is_subset(&said) || line.contains(" more ");
+        found.require(is_complete && said.is_subset(&self.missing(subject)), who, || format!("{line}\n  {self:?}"));
+    }
+
+    /// The same, and it has to say where each primary goes, and to name what moves.
+    fn judge_summary(&self, subject: &Subject, who: &str, line: &str, found: &mut Findings) {
+        self.judge_outages(subject, who, line, found);
+        for (name, nodes) in self.after.iter().filter(|_| !line.contains(" more")) {
+            let sentences = || line.split(". ").filter(|sentence| named(subject, sentence).contains(name));
+            let tells = |node: &String| {
+                sentences().any(|sentence| sentence.split([' ', ',']).any(|word| word.trim_end_matches('.') == node))
+            };
+            let has_moved = nodes.keys().any(|node| !self.before[name].contains_key(node));
+            let is_told = primaries(&self.after, name).difference(&primaries(&self.before, name)).all(tells);
+            found.require(is_told && (!has_moved || sentences().next().is_some()), who, || format!("{name}: {line}\n  {self:?}"));
+        }
+    }
+
+    /// Requires that an outcome in JSON leads to the real places.
+    fn judge_places(&self, subject: &Subject, who: &str, outcome: &Value, found: &mut Findings) {
+        for (name, nodes) in &self.after {
+            let mut said: Names =
+                self.before[name].keys().filter(|node| !self.event.failed_nodes().contains(node)).cloned().collect();
+            for effect in list(&outcome["effects"]).iter().filter(|effect| names(&effect["resources"]).contains(name)) {
+                match effect["kind"].as_str().unwrap() {
+                    "down" | "maybe_down" => said.clear(),
+                    "stop" | "start" | "move" | "migrate" => said = &(&said - &names(&effect["from"])) | &names(&effect["to"]),
+                    _ => {}
+                }
+            }
+            // That a replica ends with the host of its container goes without saying.
+            said.retain(|node| {
+                nodes.contains_key(node) || subject.nodes().contains(node) || self.event.failed_nodes().is_empty()
+            });
+            found.require(said.iter().eq(nodes.keys()), who, || format!("{name} on {said:?}\n  {self:?}"));
+        }
+    }
+}
+
+fn expectations(places: &Places) -> Vec<String> {
+    let of_service = |name: &String| {
+        let [nodes, primaries] =
+            [places[name].keys().cloned().collect(), primaries(places, name)].map(|nodes: Names| Vec::from_iter(nodes).join(" "));
+        let place = if nodes.is_empty() { format!("{name} stopped") } else { format!("{name} on {nodes}") };
+        [place].into_iter().chain((!primaries.is_empty()).then(|| format!("{name} promoted on {primaries}")))
+    };
+    places.keys().flat_map(of_service).collect()
+}
+
+pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findings) -> Result<Story, LeftOut> {
+    let (program, before) = (&live.program, live.settle()?);
+    let event = Event::draw(subject, &before, chance);
+    program.write("before.xml", &live.cib());
+    let failures: String = event.failed_nodes().iter().flat_map(|node| [" --node-fail ", node]).collect();
+    let question = event.change().map_or_else(|| format!("pengine explain -L{failures}"), |(command, _)| command + " --dry-run");
+    let said = program.run(&question);
+    if !said.is_success && event.change().is_some() {
+        return Err("the change is refused");
+    }
+    let (mut summaries, outcome) = (vec![("1 prediction", first_line(&said.text))], program.json(&question));
+    summaries.extend(event.in_what_if().map(|query| ("1 What if", what_if(live, &query))));
+    if let Some((command, _)) = event.change() {
+        let made = program.run(&command);
+        found.require(made.is_success, "1 change", || format!("{made:?}"));
+        let [old, new] = [program.run("cat before.xml").text, live.cib()];
+        let status = |xml: &str| xml.find("<status").unwrap();
+        program.write("start.xml", &format!("{}{}", &new[..status(&new)], &old[status(&old)..]));
+        program.write("new.xml", &format!("{}<status/></cib>", &new[..status(&new)]));
+        summaries.push(("1 --diff", first_line(&program.run("pengine explain before.xml --diff new.xml").text)));
+    } else {
+        program.write("start.xml", &live.cib());
+        live.switch_off(event.failed_nodes());
+    }
+    let story = Story { event, before, after: live.settle()? };
+    if story.after.values().flat_map(|nodes| nodes.keys()).any(|node| story.after.get(node).is_some_and(|hosts| hosts.is_empty()))
+    {
+        return Err("a remote node goes on without its connection, out of the cluster's sight");
+    }
+    for (who, line) in summaries {
+        story.judge_summary(subject, who, &line, found);
+    }
+    story.judge_places(subject, "1 JSON", &outcome["outcome"], found);
+    let mut expected = expectations(&story.after);
+    // A node that is not fenced may be alive for all that the cluster knows, so `--expect` promises no stop there.
+    let problems = outcome["problems"].to_string();
+    expected
+        .retain(|text| text.strip_suffix(" stopped").is_none_or(|name| !problems.contains(&format!("the state of {name} on"))));
+    expected.extend(story.event.failed_nodes().iter().map(|node| format!("{node} offline")));
+    let options: String = expected.iter().flat_map(|text| [" --expect '", text, "'"]).collect();
+    let said = program.run(&format!("pengine explain start.xml{failures}{options}"));
+    found.require(said.is_success, "1 --expect", || format!("{}{}\n  {story:?}", said.errors, said.text));
+    judge_scenario(live, &story, found);
+    judge_audit(subject, live, &story, chance, found);
+    judge_preview(subject, &story, found);
+    Ok(story)
+}
+
+fn what_if(live: &Live, query: &str) -> String {
+    let page = live.page(&format!("/what-if?{query}"));
+    paragraph(&page, if page.contains("id=\"summary\"") { "id=\"summary\"" } else { "<p class=\"verdict" })
+}
+
+fn judge_scenario(live: &Live, story: &Story, found: &mut Findings) {
+    let lines = |places| expectations(places).iter().flat_map(|text| ["expect ", text, "\n"]).collect::<String>();
+    let today = live.program.run("date -u '+%F %R'").text;
+    let script = format!(
+        "cluster cluster.xml\ndate {today}{}{}\n{}",
+        lines(&story.before),
+        story.event.in_scenario(),
+        lines(&story.after)
+    );
+    live.program.write("story.scenario", &script);
+    let said = live.program.run("pengine test story.scenario");
+    found.require(said.is_success, "1 test", || format!("{}{}\n  {story:?}", said.errors, said.text));
+}
+
+/// Asks `audit`, or `report`, which has the same audit as a page.
+fn judge_audit(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, found: &mut Findings) {
+    let Some(scenario) = story.event.in_audit() else { return };
+    if let ([node], 0) = (story.event.failed_nodes(), chance.u8(..4)) {
+        let page = live.program.run("pengine report before.xml").text;
+        let calm = Story { event: Event::Failure(Vec::new()), before: story.before.clone(), after: story.before.clone() };
+        calm.judge_outages(subject, "1 report", &paragraph(&page, "class=\"headline\""), found);
+        let rows = page.split("<li>").skip(1).filter_map(|row| row.split('<').next()?.split_once(": "));
+        let is_meant = |scenarios: &str| scenarios.split([' ', ',']).next() == Some(node) && scenarios.contains(" fails");
+        let row: String = rows.filter(|(scenarios, _)| is_meant(scenarios)).map(|(_, losses)| losses).collect();
+        return story.judge_outages(subject, "1 report", &row, found);
+    }
+    let audit = live.program.json("pengine audit before.xml");
+    let results = list(&audit["scenarios"]).iter().filter(|result| result["scenario"] == scenario);
+    let losses = results.flat_map(|result| list(&result["lost"]).iter().chain(list(&result["demoted"])));
+    let said: Names = losses.flat_map(|loss| subject.members(loss.as_str().or(loss["service"].as_str()).unwrap())).collect();
+    found.require(said == story.lost(), "1 audit", || format!("{said:?}\n  {story:?}"));
+}
+
+fn judge_preview(subject: &Subject, story: &Story, found: &mut Findings) {
+    let Some((_, change)) = story.event.change() else { return };
+    // The library refuses configurations with errors, which a daemon may inherit.
+    let Some(controller) = settled_controller(&subject.cib, &subject.nodes()) else { return };
+    let places = |status: &pengine_controller::Status| -> Places {
+        let nodes = |name| {
+            status.running_on(name).into_iter().map(|node| (node.to_owned(), status.promoted_on(name).contains(&node))).collect()
+        };
+        story.before.keys().map(|name| (name.clone(), nodes(name))).collect()
+    };
+    found.compare("1 library", &places(&controller.status()), &story.before);
+    found.compare("1 preview", &places(&controller.preview(&change).unwrap().status), &story.after);
+}
+
+fn settled_controller(cib: &Cib, nodes: &[String]) -> Option<Controller> {
+    let mut now = Time::from_secs(std::time::UNIX_EPOCH.elapsed().unwrap().as_secs());
+    let (mut controller, mut agents) = (Controller::new(&Config::from_cib(cib).ok()?, now).ok()?, Agents::default());
+    controller.handle(now, pengine_controller::Event::members(nodes, true)).unwrap();
+    for _ in 0..500 {
+        let jobs = Vec::from_iter(std::iter::from_fn(|| controller.poll_job()));
+        let outcomes = Vec::from_iter(jobs.iter().map(|job| agents.act(job)));
+        jobs.iter().flat_map(|job| agents.update_attributes(job)).for_each(|update| controller.handle(now, update).unwrap());
+        jobs.iter().zip(outcomes).for_each(|(job, outcome)| controller.finish(now, job.id(), outcome).unwrap());
+        agents.end_dampening(&controller).into_iter().for_each(|update| controller.handle(now, update).unwrap());
+        if controller.is_settled() {
+            break;
+        }
+        now += std::time::Duration::from_millis(100);
+        controller.handle(now, pengine_controller::Event::Tick).unwrap();
+    }
+    Some(controller)
+}

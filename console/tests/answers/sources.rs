@@ -1,0 +1,29 @@
+//! The same cluster, another source: a live cluster, its saved CIB and its support bundle get the same answer.
+
+use fastrand::Rng;
+
+use super::predictions::Story;
+use super::reading::{commands, first_line, list};
+use super::{Findings, Live};
+
+/// A bundle takes longer than all other commands together.
+const BUNDLE_ONE_IN: u8 = 10;
+
+pub fn judge(live: &Live, story: &Story, chance: &mut Rng, found: &mut Findings) {
+    let program = &live.program;
+    let resource = story.lost().pop_first().or_else(|| chance.choice(story.after.keys()).cloned()).unwrap();
+    let answers = |source: &str| {
+        let status = program.json(&format!("pengine status {}", source.trim_start_matches("-L")));
+        let problems = Vec::from_iter(list(&status["problems"]).iter().map(|problem| problem["subject"].to_string()));
+        let explanation = program.run(&format!("pengine explain {resource} {source}")).text;
+        (status["outage"].to_string(), problems, first_line(&explanation), commands(&explanation))
+    };
+    program.write("saved.xml", &live.cib());
+    let expected = answers("-L");
+    found.compare("3 file", &answers("saved.xml"), &expected);
+    if chance.u8(..BUNDLE_ONE_IN) == 0 {
+        let made = program.run("pengine cluster report --local --directory . --here here bundle");
+        assert!(made.is_success, "{made:?}");
+        found.compare("3 bundle", &answers("bundle.tar.bz2"), &expected);
+    }
+}
