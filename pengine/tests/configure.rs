@@ -204,8 +204,8 @@ fn the_commands_of_the_tutorial_build_the_web_service() {
     }
     scratch.ok(&["property", "stop-all-resources=true"]);
     let plan = scratch.ok(&["property", "stop-all-resources=false", "--dry-run"]);
-    let steps: Vec<&str> = plan.lines().filter(|line| line.contains("* start ")).collect();
-    let started = steps.iter().map(|line| line.split_whitespace().nth(2).unwrap()).collect::<Vec<_>>();
+    let steps: Vec<&str> = plan.lines().filter(|line| line.starts_with("Start ")).collect();
+    let started = steps.iter().map(|line| line.split_whitespace().nth(1).unwrap()).collect::<Vec<_>>();
     assert_eq!(started, ["address", "pages", "httpd"], "{plan}");
 }
 

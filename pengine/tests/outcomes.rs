@@ -71,6 +71,9 @@ fn no_override_begins_or_ends_in_silence() {
     expect(&cluster, &format!("{load} --wait"), 0, "The cluster is now out of maintenance");
     expect(&cluster, "resource move dbs oak --promoted --wait", 0, "The primary of db is now on oak, with db-ip");
     expect(&cluster, "status", 0, "the move of the primary of dbs to oak is still in force");
+    expect(&cluster, "history --actions", 0, "promot");
+    expect(&cluster, "configure rsc_defaults maintenance=true", 0, "each resource is now in maintenance");
+    expect(&cluster, &format!("{load} --dry-run"), 0, "This would end the maintenance that the resource defaults set");
 }
 
 /// The words of which one has to tell of an action in the summary of a plan. Instances may take each other's places.

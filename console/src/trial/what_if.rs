@@ -3,11 +3,11 @@
 use axum::extract::{Query, State};
 use maud::{Markup, html};
 use pengine::audit::Premises;
-use pengine::outcome::Situation;
+use pengine::outcome::{Prediction, Situation};
 use pengine::search::WhyNot;
 use pengine::simulate::Injections;
 use pengine::{Cib, Settings};
-use pengine_control::{Change, Forecast, NodeChange, Reply, Request};
+use pengine_control::{Change, NodeChange, Reply, Request};
 use pengine_controller::forecast::of_prediction;
 use pengine_controller::scenario::{Question, QuestionError};
 
@@ -71,7 +71,10 @@ pub(super) async fn show(
         let plan = in_background(move || {
             let document = if loses_quorum { without_quorum(&document)? } else { document };
             let answer = (!expected.is_empty()).then(|| why_not(&document, &expected, injections.clone())).transpose()?;
-            let forecast = predict(&document, injections.clone())?;
+            let prediction = predict(&document, injections.clone())?;
+            // The first transition is drawn with the votes that are left.
+            let quorum = prediction.start.root().attr("have-quorum").map(str::to_owned);
+            let (injections, forecast) = (Injections { quorum, ..injections }, of_prediction(&prediction));
             Ok::<_, Problem>((Plan::of(&document, injections, PlannedFor::Now)?.with_forecast(Some(forecast)), answer))
         });
         let (plan, answer) = plan.await??;
@@ -127,11 +130,11 @@ pub(super) async fn show(
     Ok(page(&session, PATH, "What if", &content))
 }
 
-fn predict(document: &str, injections: Injections) -> Result<Forecast, Problem> {
+fn predict(document: &str, injections: Injections) -> Result<Prediction, Problem> {
     let situation =
         Situation::recorded(plan::parse(document)?, Settings { now: now(), ..Settings::default() }, Premises::default());
     let prediction = Question::default().after(injections).predict(&situation);
-    Ok(of_prediction(&prediction.map_err(|error| Problem::Invalid(error.to_string()))?))
+    prediction.map_err(|error| Problem::Invalid(error.to_string()))
 }
 
 /// The answer to an expectation with the CIB that it is for, or the mistake in the expectation.

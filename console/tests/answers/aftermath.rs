@@ -15,9 +15,14 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, found: &mut Findings
     // What stops because a resource was told to stop is no outage.
     let is_complete = story.lost().is_subset(&down) || matches!(story.event, Event::Stop(_));
     found.require(is_complete && down.is_subset(&story.missing(subject)), "1 metrics", || format!("{down:?}\n  {story:?}"));
+    let status = run("pengine status");
+    let mut awaited =
+        status.split("it waits for ").skip(1).filter_map(|rest| Some(rest.lines().next()?.split_once(", which does not run")?.0));
+    let has_primary = |name: &str| story.after.get(name).is_some_and(|nodes| nodes.values().any(|&is_promoted| is_promoted));
+    found.require(!awaited.any(has_primary), "1 reasons", || status.clone());
     let page = live.page("/");
     for (who, line) in [
-        ("1 status", first_line(&run("pengine status"))),
+        ("1 status", first_line(&status)),
         ("1 Nagios", first_line(&run("pengine status --nagios"))),
         ("1 banner", paragraph(&page, "class=\"headline\"")),
     ] {

@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use pengine::outcome::Situation;
+use pengine::{Cib, Settings};
 use pengine_control::{Client, Reply, Request};
 use pengine_practice::{Controls, Incident, Places, Practice, Setup};
 use pengine_testing::needs;
@@ -108,7 +110,17 @@ impl Live {
 
     /// What really runs when the cluster has done all that it can.
     pub fn settle(&self) -> Result<Places, LeftOut> {
-        self.runtime.block_on(self.controls.hurry()).unwrap().ok_or("it never comes to rest")
+        let places = self.runtime.block_on(self.controls.hurry()).unwrap().ok_or("it never comes to rest")?;
+        // With scarce capacities, Pacemaker's scheduler may place the result of its own plan differently. So this is no end.
+        let settings =
+            Settings { now: std::time::UNIX_EPOCH.elapsed().unwrap().as_secs().try_into().unwrap(), ..Settings::default() };
+        let cib = Cib::parse(self.cib()).unwrap();
+        let next = Situation::recorded(cib, settings, Default::default()).predict(&Default::default()).unwrap();
+        next.steps
+            .iter()
+            .all(|step| step.is_of_device)
+            .then_some(places)
+            .ok_or("its next periodic recheck would change the placement")
     }
 
     /// Cuts the power of some nodes at the same moment.

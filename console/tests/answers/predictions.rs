@@ -198,6 +198,13 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
         story.judge_summary(subject, who, &line, found);
     }
     story.judge_places(subject, "1 JSON", &outcome["outcome"], found);
+    if let Some(name) = story.lost().first().filter(|_| !outcome["outcome"]["no_quorum"].is_null()) {
+        let text = program.run(&format!("pengine explain {name} start.xml{failures}")).text;
+        let own = text.split("\n\n").nth(1).unwrap_or_default();
+        let promises =
+            |line: &str| ["will move", "moves from"].iter().any(|words| line.contains(words)) && !line.contains("wait");
+        found.require(!promises(&first_line(own)), "1 explain", || text.clone());
+    }
     let mut expected = expectations(&story.after);
     // A node that is not fenced may be alive for all that the cluster knows, so `--expect` promises no stop there.
     let problems = outcome["problems"].to_string();
@@ -215,6 +222,12 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
 
 fn what_if(live: &Live, query: &str) -> String {
     let page = live.page(&format!("/what-if?{query}"));
+    let is_stopping_all =
+        page.contains("The cluster has no quorum") && live.cib().contains("name=\"no-quorum-policy\" value=\"stop\"");
+    assert!(
+        !is_stopping_all || !page.contains("other instances keep running"),
+        "What if has drawn a plan with quorum for {query}"
+    );
     paragraph(&page, if page.contains("id=\"summary\"") { "id=\"summary\"" } else { "<p class=\"verdict" })
 }
 

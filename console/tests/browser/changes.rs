@@ -108,7 +108,7 @@ fn a_plan_says_that_a_cluster_without_fence_device_does_nothing() {
         page.press("Standby").await;
         page.shows("the cluster does nothing at all").await;
         page.open(&cluster.url("/what-if?node:alice=fails")).await;
-        page.shows("no node takes them: web-ip, web-server").await;
+        page.shows("alice can't be fenced, so its resources don't fail over. web stops").await;
     });
 }
 

@@ -25,7 +25,7 @@ fn a_switchover_is_one_step() {
         page.has(&primary("carol")).await;
         page.press("postgres").await;
         page.press("Switch to bob").await;
-        page.has("//*[@id='summary'][.='The primary of postgres moves from alice to bob.']").await;
+        page.has("//*[@id='summary'][.='The primary of postgres moves from carol to bob.']").await;
         page.has(&format!("{STEPS}/td[.='Switch the primary of postgres from carol to bob']")).await;
         assert_eq!(page.count(STEPS).await, 1);
         for (node, side) in [("carol", "before"), ("bob", "after")] {
@@ -70,7 +70,7 @@ fn a_requested_restart_gives_no_reason_of_the_scheduler() {
         page.press("Cancel").await;
         page.press("web").await;
         page.press("Move to bob").await;
-        page.has("//*[@id='summary'][contains(., 'web-ip and web-server move to bob')]").await;
+        page.has("//*[@id='summary'][contains(., 'web moves from alice to bob')]").await;
         assert_eq!(page.count("//h2[.='Why it stays as it is']").await, 0);
     });
 }

@@ -190,7 +190,9 @@ fn a_cleanup_leaves_a_recovery_in_the_history() {
             page.press("Break something").await;
             super::forms::shell_at(&practice.socket(), "pengine resource cleanup mail --wait");
             page.press("History").await;
-            page.has("//ol[@class='history']/li//summary[contains(., 'mail failed on carol')][contains(., 'ecover mail')]").await;
+            page.has("//ol[@class='history']/li//summary[contains(., 'mail failed on carol')][contains(., 'mail was back')]")
+                .await;
+            assert_eq!(page.count("//summary[contains(., 'cleanup')][contains(., 'mail was started')]").await, 0);
             assert_eq!(page.count("//summary[contains(., ' failed on ')][contains(., 'Nothing was started')]").await, 0);
             assert_eq!(page.count("//ol[@class='history']/li[contains(., 'outcome unknown')]").await, 0);
         },

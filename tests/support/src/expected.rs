@@ -14,8 +14,11 @@ pub fn unfolded(text: &str) -> Vec<String> {
     let depth = |line: &str| line.len() - line.trim_start().len();
     let mut lines: Vec<String> = Vec::new();
     for line in text.lines() {
-        let goes_on =
-            |last: &&mut String| !last.is_empty() && depth(line) == depth(last) + 4 && !line.trim_start().starts_with('*');
+        let goes_on = |last: &&mut String| {
+            last.ends_with(['.', ';', ',', ':', '&', '>'])
+                && depth(line) == depth(last) + 4
+                && !line.trim_start().starts_with('*')
+        };
         match lines.last_mut().filter(goes_on) {
             Some(last) => *last += &format!(" {}", line.trim_start()),
             None => lines.push(line.to_owned()),

@@ -187,12 +187,20 @@ impl<'o> Rehearsal<'o> {
     /// The membership after a fencing, if too few nodes are left for quorum.
     fn loss_of_quorum(&mut self, fenced: &str) -> Option<CoreInput> {
         self.fenced.push(fenced.to_owned());
-        if !self.core.context.members.loses_quorum_without(&self.fenced) {
+        if !self.core.context.members.loses_quorum_without(&self.fenced) && !self.loses_usual_quorum() {
             return None;
         }
         let mut membership = self.core.membership().clone();
         membership.members.retain(|member| member.name != fenced);
         Some(CoreInput::MembershipChanged(Membership { quorum: false, ..membership }))
+    }
+
+    /// Without corosync, as in a practice cluster, the configured nodes vote. An embedder has its own rules for quorum.
+    fn loses_usual_quorum(&self) -> bool {
+        let (before, all) = (self.origin.members.online(), self.core.configured_members().count());
+        let left = before.members.iter().filter(|member| !self.fenced.contains(&member.name)).count();
+        let is_practice = self.nodes.is_none() && self.origin.members.corosync().is_none();
+        is_practice && self.core.membership().quorum && all > 2 && left < before.members.len() && 2 * left <= all
     }
 
     /// Makes a call, and does all that follows from it.

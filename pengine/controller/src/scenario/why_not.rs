@@ -273,7 +273,8 @@ impl Expected<'_> {
         let is_placed = |name: &str, node: &str| course.places.get(name).is_some_and(|places| places.contains_key(node));
         let (name, node) =
             course.remnants.iter().find(|(name, node)| primitives.contains(name) && is_asked(node) && !is_placed(name, node))?;
-        let message = format!("once the cluster is stable, it has to assume that {name} may still be active on {node}");
+        let message =
+            format!("for all that the cluster knows, {name} may still be active on {node}, so it doesn't count as stopped");
         Some(Miss { message, question: judge::Question::Primitive(name.clone()) })
     }
 

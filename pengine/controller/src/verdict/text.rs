@@ -132,7 +132,7 @@ impl fmt::Display for IssueKind {
                 format!("the cluster loses quorum when {node} is fenced, and by default it then stops all resources")
             }
             Self::FailedFencing { failure, is_forecast: true, .. } => {
-                format!("{} has to be fenced, and the fencing is expected to fail again", failure.node)
+                format!("{} has to be fenced, and the fencing is expected to fail", failure.node)
             }
             Self::FailedFencing { failure: FailedFencing { node, attempts, .. }, is_online, .. } => {
                 let advice = if *is_online {

@@ -198,6 +198,8 @@ impl Override {
         let role = |is_of_primary: &bool| if *is_of_primary { "the primary of " } else { "" };
         match self {
             Self::ClusterMaintenance => "the cluster's maintenance".to_owned(),
+            Self::DefaultMaintenance => "the maintenance that the resource defaults set".to_owned(),
+            Self::DefaultUnmanaged => "the unmanaged state that the resource defaults set".to_owned(),
             Self::NodeMaintenance { node: name } | Self::Maintenance { resource: name } => format!("the maintenance of {name}"),
             Self::Standby { node } => format!("the standby of {node}"),
             Self::Unmanaged { resource } => format!("the unmanaged state of {resource}"),
@@ -220,6 +222,8 @@ impl Override {
             Self::NodeMaintenance { node: name } | Self::Maintenance { resource: name } => {
                 (&**name, ["out of maintenance", "in maintenance"])
             }
+            Self::DefaultMaintenance => ("By default, each resource", ["out of maintenance", "in maintenance"]),
+            Self::DefaultUnmanaged => ("By default, each resource", ["managed again", "unmanaged"]),
             Self::Standby { node } => (&**node, ["out of standby", "in standby"]),
             Self::Unmanaged { resource } => (&**resource, ["managed again", "unmanaged"]),
         };

@@ -91,7 +91,10 @@ impl Overview<'_> {
             let Work::Operation(operation) = &command.work else { return None };
             // The instances of an anonymous clone have no numbers in operations.
             let is_own = [&resource.id, base_name(&resource.id)].contains(&&*operation.resource);
-            pending_word(&operation.action).filter(|_| is_own && operation.interval_ms == 0)
+            let is_of_other = resource.node.is_none()
+                && resource.id != operation.resource
+                && !["start", "monitor"].contains(&&*operation.action);
+            pending_word(&operation.action).filter(|_| is_own && !is_of_other && operation.interval_ms == 0)
         })
     }
 }

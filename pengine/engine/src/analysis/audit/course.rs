@@ -91,6 +91,7 @@ impl Start {
             }
             let cluster = Snapshot::read(&cib, settings).run.cluster;
             inject(&mut cib, &cluster, &events.injections, settings.now)?;
+            environment.count_votes(&mut cib);
         }
         add_digests(&mut cib, settings);
         Ok(Self { cib, environment })

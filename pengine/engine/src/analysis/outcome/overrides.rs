@@ -12,6 +12,8 @@ use crate::model::Cluster;
 #[allow(missing_docs)]
 pub enum Override {
     ClusterMaintenance,
+    DefaultMaintenance,
+    DefaultUnmanaged,
     NodeMaintenance { node: String },
     Standby { node: String },
     Maintenance { resource: String },
@@ -25,6 +27,10 @@ impl Override {
     pub(super) fn all(cib: &Cib, cluster: &Cluster) -> BTreeSet<Self> {
         let mut all: BTreeSet<Self> = Self::moves(cib, cluster.now).collect();
         all.extend(cluster.options.maintenance_mode.then_some(Self::ClusterMaintenance));
+        let default =
+            |name| ConfiguredResource::of(cib.section("rsc_defaults")?).value("meta_attributes", name).and_then(parse_bool);
+        all.extend((default("maintenance") == Some(true)).then_some(Self::DefaultMaintenance));
+        all.extend((default("is-managed") == Some(false)).then_some(Self::DefaultUnmanaged));
         // The model also takes a node for one in standby while it joins, and after some failures.
         for (_, node) in cluster.nodes.iter() {
             let has = |name| node.attribute(name).is_some_and(is_true);
@@ -62,7 +68,11 @@ impl Override {
             | Self::Unmanaged { resource }
             | Self::Move { resource, .. }
             | Self::Ban { resource, .. } => Some(resource),
-            Self::ClusterMaintenance | Self::NodeMaintenance { .. } | Self::Standby { .. } => None,
+            Self::ClusterMaintenance
+            | Self::DefaultMaintenance
+            | Self::DefaultUnmanaged
+            | Self::NodeMaintenance { .. }
+            | Self::Standby { .. } => None,
         }
     }
 }

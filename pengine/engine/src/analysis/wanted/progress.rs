@@ -109,7 +109,9 @@ impl<'s, 'c> Progress<'s, 'c> {
         }
         let own = self.actions(id, task).chain(self.actions(id, Task::Start)).chain(self.actions(id, Task::Stop));
         Some(match own.filter_map(|action| self.blockers.get(&action)).find(|(by, _)| *by != id) {
-            Some(&(by, Blocker::Stopped)) => Hindrance::Awaits(run[by].xml_id.clone()),
+            Some(&(by, Blocker::Stopped)) => {
+                self.fencing_before_stop(id, task).unwrap_or_else(|| Hindrance::Awaits(run[by].xml_id.clone()))
+            }
             Some(&(by, _)) => self.held_by(&run[by].xml_id, run[by].active_on.first().map(|&node| run[node].name.as_str())),
             None => match run.cluster.ancestry(id).find(|&parent| !run[parent].managed) {
                 Some(parent) => self.held_by(&run[parent].xml_id, None),

@@ -91,7 +91,9 @@ impl Timeline {
     #[must_use]
     pub fn actions(&self, selection: Selection<'_>) -> Vec<LogEntry> {
         let courses = (0..self.places.len()).filter_map(|at| self.course(at));
-        let inferred = courses.filter(|course| !course.now.marks.is_logged).flat_map(|course| course.actions());
+        let inferred = courses
+            .filter(|course| !course.now.marks.is_logged || self.log.entries().is_empty())
+            .flat_map(|course| course.actions());
         let logged =
             self.log.entries().iter().filter(|entry| !matches!(entry.event, LogEvent::Planned { .. } | LogEvent::Ended { .. }));
         let members: BTreeSet<&str> = selection
