@@ -3,6 +3,7 @@
 use std::fmt;
 
 use pengine::interruption::{Interruption, InterruptionKind};
+use pengine::outcome::EffectKind;
 
 use super::Plan;
 use crate::links::service_id;
@@ -57,7 +58,12 @@ impl Downtime {
 
     /// The downtime of an instance that stops for good.
     pub(super) fn of_stop(plan: &Plan, instance: &str) -> Self {
-        if plan.goes_on_elsewhere(instance) { Self::OthersRemain } else { Self::StaysDown }
+        // The scheduler also counts the instances on nodes that are lost and not fenced.
+        let is_down = plan
+            .outcome
+            .resources(|kind| matches!(kind, EffectKind::Down | EffectKind::MaybeDown))
+            .contains(service_id(instance));
+        if !is_down && plan.goes_on_elsewhere(instance) { Self::OthersRemain } else { Self::StaysDown }
     }
 
     /// For how long a resource has no primary, if that moves away from a node.

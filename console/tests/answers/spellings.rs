@@ -32,7 +32,7 @@ pub fn judge(subject: &Subject, chance: &mut Rng, found: &mut Findings) {
         Templates => use_templates(&mut cib),
         References => use_references(&mut cib),
         Defaults => spell_out_defaults(&mut cib),
-        Unrelated => add_unrelated(&mut cib),
+        Unrelated => add_unrelated(&mut cib, subject.nodes().first()),
         OldNames | Language => {}
     }
     let other = match spelling {
@@ -146,9 +146,14 @@ fn add_meta<'p>(cib: &mut EditableCib, resource: ElementId, id: &str, pairs: imp
     }
 }
 
-/// With their low priority they are placed last, so they decide no tie of the others.
-fn add_unrelated(cib: &mut EditableCib) {
-    let resources = cib.section_mut("resources");
+/// With their low priority they are placed last, so they decide no tie of the others. They prefer one node, because a remedy that
+/// moves them would rightly rank lower.
+fn add_unrelated(cib: &mut EditableCib, node: Option<&String>) {
+    let [resources, constraints] = ["resources", "constraints"].map(|name| cib.section_mut(name));
+    if let Some(node) = node {
+        let location = [("id", "other-home"), ("rsc-pattern", "^other"), ("node", node), ("score", "INFINITY")];
+        cib.tree_mut().add_child_with(constraints, "rsc_location", &location);
+    }
     for id in (0..40).map(|number| format!("other{number}")) {
         let primitive = cib.tree_mut().add_child_with(
             resources,

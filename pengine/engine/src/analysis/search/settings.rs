@@ -270,7 +270,8 @@ fn of_parameters(ties: &Ties<'_>) -> Vec<Candidate> {
 /// More capacity for a node, up to that of the largest node, by what a subject needs, or by all that it has.
 fn of_capacities(ties: &Ties<'_>) -> Vec<Candidate> {
     let mut found = Vec::new();
-    for (name, need) in ties.near.iter().flat_map(|resource| pairs(*resource, "utilization")).collect::<BTreeSet<_>>() {
+    let needs = ties.near.iter().flat_map(|&resource| ConfiguredResource::of(resource).pairs("utilization"));
+    for (name, need) in needs.filter_map(|pair| pair.attr("name").zip(pair.attr("value"))).collect::<BTreeSet<_>>() {
         found.push(Candidate::new(Kind::Revision, format!("priorities by {name}"), largest_first(ties.cluster, name)));
         for node in ties.nodes() {
             let has =
