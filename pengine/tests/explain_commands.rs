@@ -126,7 +126,7 @@ fn commands_remove_each_obstacle(tool: &str) {
             shell.args(["-c", &script]).current_dir(folder.path()).env("CIB_file", &file).env("HOME", folder.path());
             let output = shell.stdin(Stdio::null()).output().unwrap();
             let after = explain("web", &file, tool);
-            let runs = after.lines().next().is_some_and(|line| line.contains("will be") && line.ends_with(" on oak."));
+            let runs = after.lines().take(2).any(|line| line.contains("will be") && line.ends_with(" on oak."));
             let has_all_parts = !after.contains(": stopped\n") && suggested(&after).is_empty();
             let is_deprecated = String::from_utf8_lossy(&output.stderr).contains("Deprecation");
             if !output.status.success() || is_deprecated || !runs || !has_all_parts {

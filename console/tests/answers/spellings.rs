@@ -65,7 +65,11 @@ pub fn judge(subject: &Subject, chance: &mut Rng, found: &mut Findings) {
     let (said, expected, who) = (answers("second"), answers("first"), format!("2 {spelling:?}"));
     found.compare(&format!("{who} findings"), &said.0, &expected.0);
     found.compare(&format!("{who} causes"), &said.1, &expected.1);
-    found.compare(&format!("{who} remedies"), &said.2, &expected.2);
+    // Further resources are load, which decides between nodes that are equally good.
+    let nodes = if spelling == Unrelated { subject.nodes() } else { Vec::new() };
+    let without_node = |command: String| nodes.iter().find_map(|node| command.strip_suffix(node)).unwrap_or(&command).to_owned();
+    let [said, expected] = [said.2, expected.2].map(|commands| Vec::from_iter(commands.into_iter().map(without_node)));
+    found.compare(&format!("{who} remedies"), &said, &expected);
 }
 
 const OLD_NAMES: [(&str, &str); 3] = [

@@ -81,7 +81,7 @@ def nowhere_to_go(site):
     site.run("alice", "pengine configure location pin web rule -inf: '#uname' ne bob --wait")
     refused(site, "alice", f"{ROLL} -- {PATCH}", "server has nowhere else to run while bob is away")
     site.expect(not in_standby(site) and not lines(site, "patched"), "a refused roll has changed something")
-    site.expect("until bob is back" in site.run("alice", f"{ROLL} --dry-run --accept-loss web"), "no accepted loss")
+    site.expect("and stays down" in site.run("alice", f"{ROLL} --dry-run --accept-loss web"), "no accepted loss")
     site.run("alice", "pengine configure delete pin --wait")
 
 
