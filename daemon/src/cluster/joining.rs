@@ -13,8 +13,8 @@ use super::supplement::{Envelope, JoinDetails, Supplement};
 use super::wire::NEWEST_PROTOCOL;
 use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Replica, Stage, TermStart, View};
 use crate::core::{
-    Continuation, Core, HEARTBEAT_MS, JoinedDaemon, NodeDetails, OlderMemo, RemoteState, ReportCount, ResumeState, SharedState,
-    Takeover, Tickets, name_in_state,
+    Continuation, Core, FencedRemote, HEARTBEAT_MS, JoinedDaemon, NodeDetails, OlderMemo, RemoteState, ReportCount, ResumeState,
+    SharedState, Takeover, Tickets, name_in_state,
 };
 use crate::node::NodeEffect;
 use crate::worker::Worker;
@@ -146,8 +146,13 @@ impl Joining {
         }
         // A host from another partition supplies the states of its remote nodes, unless these have a new host.
         for (id, join) in self.joins.iter().filter(|&(&id, join)| join.state.is_some() && !self.is_informed(id, agreement)) {
-            let theirs = self.details.get(id).into_iter().flat_map(|details| details.remote_states.clone());
-            states.extend(theirs.filter(|(remote, _)| is_host(document.cib(), &join.name, remote)));
+            let Some(theirs) = self.details.get(id) else { continue };
+            states.extend(
+                theirs.remote_states.clone().into_iter().filter(|(remote, _)| is_host(document.cib(), &join.name, remote)),
+            );
+            let fenced = theirs.fenced_remotes.clone().into_iter();
+            let news = fenced.filter(|(name, remote)| remote.is_news(name, document.cib(), replica.shared(), &theirs.shared));
+            states.extend(news.map(|(name, remote)| (name, remote.state)));
         }
         if self.is_end_of_pause(agreement) {
             let mut all = document.states();
@@ -320,6 +325,7 @@ impl ClusterNode {
             release: Some(Release::OURS),
             reports: ReportCount { series: self.memo.memo().series.clone(), handled: self.worker.own().confirmed() },
             remote_states: RemoteState::texts(self.replica.document().cib(), |remote| remote.host() == Some(&self.settings.node)),
+            fenced_remotes: FencedRemote::all(self.replica.document().cib()),
             paused_ms,
         };
         self.outgoing = Envelope::default();

@@ -12,6 +12,7 @@ use super::capabilities::Release;
 use super::lineage::Claim;
 use super::resumption::Inheritance;
 use super::{Message, NodeId, Term};
+use crate::core::FencedRemote;
 use crate::core::{CallId, NodeDetails, ReportCount, SharedChange, SharedState, StateChange, Tickets, Work};
 
 /// A message that older nodes don't know.
@@ -55,6 +56,8 @@ pub(super) struct JoinDetails {
     pub(super) reports: ReportCount,
     /// The states of the remote nodes that it is connected to, by name. Nodes before version 0.1.3 send none.
     pub(super) remote_states: BTreeMap<String, String>,
+    /// The remote nodes that its partition has fenced, by name. Nodes before version 0.1.3 send none.
+    pub(super) fenced_remotes: BTreeMap<String, FencedRemote>,
     /// For how many milliseconds corosync had paused when this view ended the node's term. 0 if it was in no term.
     pub(super) paused_ms: u64,
 }

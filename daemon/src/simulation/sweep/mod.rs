@@ -276,6 +276,15 @@ fn sampled_pairs_of_faults_do_no_harm_to_the_other_scripts() {
     });
 }
 
+/// REMOTE-33: the partition that fences a remote node need not be the one whose state counts afterwards.
+#[test]
+fn a_remote_node_is_fenced_once_in_a_split_of_all_nodes() {
+    let script = SCRIPTS.iter().find(|script| script.name == "remote-stop").unwrap();
+    let cluster = CLUSTERS.into_iter().find(|cluster| cluster.name == "three").unwrap();
+    let all = Selection::Share { faults: vec![1], detours: 1 };
+    assert_eq!(Sweep::new(all, |fault| *fault == Fault::SplitOfAll).run(&[(script, cluster)]).1, BTreeSet::new());
+}
+
 /// STON-5: a node that never learns of its loss is down before its service starts elsewhere. A few seconds less would not do.
 #[test]
 fn the_wait_for_a_watchdog_is_long_enough_and_no_longer() {

@@ -106,6 +106,7 @@ pub(crate) use recording::reason_of;
 pub(crate) use recovery_trial::{is_like_trial, would_only_restart};
 pub(crate) use rehearsal::{Rehearsal, ideal_device_answer};
 pub use remotes::channel::{ChannelEnd, ChannelEvent, Greeting};
+pub use remotes::fenced_elsewhere::FencedRemote;
 pub use remotes::planning::FORMER_REMOTES;
 pub use remotes::state::{RemoteState, has_remote_states};
 pub use restarted_primaries::follower_of_restarted_primary;

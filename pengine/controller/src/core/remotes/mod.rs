@@ -3,6 +3,7 @@
 
 pub(super) mod channel;
 pub(super) mod connections;
+pub(super) mod fenced_elsewhere;
 pub(super) mod paused_guests;
 pub(super) mod planning;
 pub(super) mod reconnection;
