@@ -11,7 +11,7 @@ const LANGUAGE: &str = "en";
 
 /// The agents of this machine as they are now.
 pub(crate) fn catalog() -> AgentCatalog {
-    AgentCatalog::in_language(LANGUAGE)
+    AgentCatalog::in_language(LANGUAGE).with_roots(&crate::directories::ocf_roots())
 }
 
 /// What an agent says about itself, or why that is unknown. The agent is called, so this takes a moment.

@@ -16,6 +16,7 @@ mod cluster;
 mod cluster_name;
 mod create;
 mod diagnosis;
+mod directories;
 mod document;
 mod edit;
 mod fields;

@@ -32,6 +32,7 @@ pub(super) fn follow(socket: PathBuf, name: ClusterName) -> watch::Receiver<u64>
 fn follow_once(socket: &Path, moments: &watch::Sender<u64>, name: &ClusterName) -> Result<(), ClientError> {
     let mut client = Client::connect(socket)?;
     client.ask(&Request::Follow)?;
+    crate::directories::learn(socket);
     learn_name(socket, name)?;
     loop {
         moments.send_modify(|moment| *moment += 1);

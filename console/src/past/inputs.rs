@@ -19,7 +19,9 @@ pub(crate) fn saved(folder: Option<PathBuf>) -> Result<Vec<SavedInput>, Problem>
     if let Some(missing) = folder.as_ref().filter(|folder| !folder.is_dir()) {
         return Err(Problem::Missing(format!("The directory {} doesn't exist, so there is no history.", missing.display())));
     }
-    let folders = folder.map_or_else(|| [SAVED_INPUTS, DAEMON_INPUTS].map(PathBuf::from).to_vec(), |folder| vec![folder]);
+    let folders = folder
+        .or_else(crate::directories::inputs)
+        .map_or_else(|| [SAVED_INPUTS, DAEMON_INPUTS].map(PathBuf::from).to_vec(), |folder| vec![folder]);
     newest_inputs(&folders).map_err(|UnreadableFolder { folder, error, .. }| {
         Problem::Missing(format!("The console can't read the saved decisions in {}: {error}.", folder.display()))
     })

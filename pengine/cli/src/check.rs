@@ -19,7 +19,7 @@ use super::language_errors::lines_around;
 use super::output::{print_note, print_remark, wants_colour};
 use super::pasted::{is_lone_configuration, whole_cib};
 use super::socket::SocketArg;
-use super::{CommandError, directories, real_now, status};
+use super::{CommandError, real_now, status};
 
 const EXAMPLES: &str = "\
 Examples:
@@ -91,8 +91,11 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
 /// What `configure load` finds with the agents of this machine. The cluster may have other agents, so only likely typos count.
 fn typos_for_agents(source: &Source, text: &str, socket: &SocketArg) -> Result<Vec<Finding>, CommandError> {
     let cib = source.parse_editable(text)?;
-    let catalog =
-        if matches!(source, Source::RunningCluster { .. }) { directories::agents(&socket.path()) } else { AgentCatalog::new() };
+    let catalog = if matches!(source, Source::RunningCluster { .. }) {
+        pengine_host::daemon::agents(&socket.path())
+    } else {
+        AgentCatalog::new()
+    };
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
     let places: BTreeMap<&str, usize> = resources.filter_map(|element| element.id().zip(element.position())).collect();
     let remarks = catalog.remarks(EditableCib::empty(cib.schema()).root(), cib.root());

@@ -9,7 +9,6 @@ mod command_line;
 mod console;
 mod convert;
 mod corosync_conf;
-mod directories;
 #[cfg(test)]
 mod documented_commands;
 mod evidence;

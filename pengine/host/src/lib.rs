@@ -2,6 +2,9 @@
 #![forbid(unsafe_code)]
 
 pub mod agents;
+#[cfg(feature = "catalog")]
+#[doc(hidden)]
+pub mod daemon;
 pub mod duration;
 pub mod files;
 #[cfg(feature = "ipc")]

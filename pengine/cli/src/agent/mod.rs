@@ -7,7 +7,6 @@ use pengine_host::agents::AgentCatalog;
 use serde::Serialize;
 
 use super::answer::{Format, write};
-use super::directories;
 use super::output::wants_colour;
 use super::socket::SocketArg;
 use super::{CommandError, status};
@@ -64,7 +63,7 @@ struct AgentList {
 
 /// Runs the command. Returns the exit status.
 pub(super) fn run(args: &AgentArgs, socket: &SocketArg) -> Result<u8, CommandError> {
-    let catalog = directories::agents(&socket.path());
+    let catalog = pengine_host::daemon::agents(&socket.path());
     write(match &args.command {
         AgentCommand::List { class } => list(&catalog, class.as_deref(), args.output_as)?,
         AgentCommand::Show { name } => show(&catalog, name, args.output_as)?,

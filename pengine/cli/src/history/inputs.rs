@@ -14,7 +14,7 @@ use super::super::live::other_inputs::{OtherInputs, other_inputs, present_cib};
 use super::super::output::print_warning;
 use super::super::pasted::ForeignText;
 use super::super::socket::{SocketArg, user_state_folder};
-use super::super::{CommandError, directories, real_now, status};
+use super::super::{CommandError, real_now, status};
 
 /// How many inputs before and after the wanted ones are read. They may show a change during maintenance, and what became of a plan.
 const CONTEXT: usize = 100;
@@ -121,7 +121,7 @@ fn with_own(socket: &SocketArg, others: OtherInputs, since: Option<i64>, until: 
     }
     // After a takeover, Pacemaker's inputs may be the newest here. They don't belong among those of other daemons.
     let of_pacemaker = report.inputs.is_empty().then_some(SAVED_INPUTS);
-    let folders: Vec<PathBuf> = match directories::of_daemon(&socket.path()) {
+    let folders: Vec<PathBuf> = match pengine_host::daemon::directories(&socket.path()) {
         Some(daemon) if daemon.inputs != Path::new(DAEMON_INPUTS) => vec![daemon.inputs],
         _ => of_pacemaker.into_iter().chain([DAEMON_INPUTS]).map(PathBuf::from).chain(own).collect(),
     };

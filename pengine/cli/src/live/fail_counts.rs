@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use super::super::{CommandError, real_now, status};
 use super::Daemon;
+use super::status::failed_operation;
 use super::table::{plain, table};
 
 /// The failures of a primitive on a node since the last cleanup.
@@ -47,8 +48,19 @@ pub(super) fn show(daemon: &Daemon, resource: Option<&String>, node: Option<&Str
         })
         .collect();
     let rows: Vec<_> = counts.iter().map(|count| [plain(&count.resource), plain(&count.node), plain(&count.count)]).collect();
-    let text = |palette| {
-        if rows.is_empty() { "No failures\n".to_owned() } else { table(palette, ["RESOURCE", "NODE", "FAILURES"], &rows) }
+    // A failed probe has no fail count, but `status` shows it.
+    let mut uncounted = daemon.status()?.failures;
+    uncounted.retain(|failure| {
+        failure.count == Some(0)
+            && node.is_none_or(|node| failure.node == *node)
+            && meant.as_ref().is_none_or(|meant| meant.have(&failure.resource))
+    });
+    let notes =
+        String::from_iter(uncounted.iter().map(|failure| format!("Without a fail count: {}\n", failed_operation(failure))));
+    let text = |palette| match (&rows[..], &*notes) {
+        ([], "") => "No failures\n".to_owned(),
+        ([], _) => notes,
+        _ => table(palette, ["RESOURCE", "NODE", "FAILURES"], &rows) + &notes,
     };
     daemon.show(text, &BTreeMap::from([("fail_counts", &counts)]))
 }

@@ -16,7 +16,7 @@ use pengine_host::agents::{AgentCatalog, Remark, RemarkKind};
 
 use super::super::check::{place, print_finding};
 use super::super::output::{print_note, print_warning};
-use super::super::{CommandError, directories, real_now};
+use super::super::{CommandError, real_now};
 use super::{Daemon, unexpected_reply};
 
 /// The maximum number of findings to show: a change may cause thousands.
@@ -66,7 +66,7 @@ impl Preview {
     /// Calls [`check_agents`] for the change.
     pub(super) fn check_agents(&self, daemon: &Daemon, is_forced: bool) -> Result<(), CommandError> {
         self.documents().map_or(Ok(()), |(before, after)| {
-            check_agents(&directories::agents(&daemon.socket), before.root(), after.root(), is_forced, true)
+            check_agents(&pengine_host::daemon::agents(&daemon.socket), before.root(), after.root(), is_forced, true)
         })
     }
 

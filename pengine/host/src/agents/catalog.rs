@@ -1,6 +1,6 @@
 //! The agents that are installed on this machine, and what they say about themselves.
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::collections::HashMap;
 use std::path::PathBuf;
 use std::rc::Rc;
@@ -29,6 +29,8 @@ pub struct AgentCatalog {
     folders: AgentFolders,
     language: String,
     answers: RefCell<HashMap<AgentName, Answer>>,
+    /// All agents, once a suggestion has needed them.
+    all: OnceCell<Vec<AgentName>>,
 }
 
 impl Default for AgentCatalog {
@@ -61,7 +63,7 @@ impl AgentCatalog {
     }
 
     fn of(folders: AgentFolders, language: String) -> Self {
-        Self { folders, language, answers: RefCell::default() }
+        Self { folders, language, answers: RefCell::default(), all: OnceCell::new() }
     }
 
     /// The classes that have agents.
@@ -137,7 +139,7 @@ impl AgentCatalog {
 
     /// The installed agent with the most similar name, as a suggestion for a name that no agent has.
     pub fn similar(&self, name: &str) -> Option<String> {
-        let names = self.names(None, None);
+        let names = self.all.get_or_init(|| self.names(None, None));
         if name.contains(':') {
             let names: Vec<String> = names.iter().map(AgentName::to_string).collect();
             nearest(name, names.iter().map(String::as_str)).map(str::to_owned)

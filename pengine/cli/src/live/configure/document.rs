@@ -22,7 +22,6 @@ use super::super::palette::Palette;
 use super::super::preview::{check_agents, check_edit, print_findings};
 use super::super::{Daemon, plan};
 use super::EditArgs;
-use crate::directories;
 use crate::pasted::is_lone_configuration;
 use crate::situation::{Situation, unusable};
 
@@ -90,7 +89,7 @@ impl<'d> Document<'d> {
     pub fn agents(&self) -> AgentCatalog {
         match self {
             Self::File(_) => AgentCatalog::new(),
-            Self::Cluster(daemon) => directories::agents(&daemon.socket),
+            Self::Cluster(daemon) => pengine_host::daemon::agents(&daemon.socket),
         }
     }
 
