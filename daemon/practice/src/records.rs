@@ -1,9 +1,9 @@
-//! Saves configurations and the inputs of decisions as `pengined` does, in a folder that ends with the cluster.
+//! Saves configurations, the inputs of decisions and the action log as `pengined` does, in a folder that ends with the cluster.
 
 use std::io;
 use std::path::{Path, PathBuf};
 
-use pengined::disk::{Archive, Store};
+use pengined::disk::{Archive, Store, append_to_action_log};
 use tempfile::TempDir;
 
 use crate::cluster::{PracticeCluster, Record};
@@ -40,6 +40,7 @@ impl Records {
             let saved = match record {
                 Record::Configuration(xml) => self.store.save(&xml),
                 Record::Input(input) => self.archive.keep_input(&input).map(drop),
+                Record::Actions(entries) => append_to_action_log(self.archive.folder(), &entries),
             };
             if let Err(error) = saved {
                 eprintln!("The history of the practice cluster has a gap, because a file can't be saved: {error}");

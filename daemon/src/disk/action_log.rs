@@ -86,19 +86,9 @@ fn write_all(folder: &Path, waiting: &Receiver<Batch>) {
 
 /// Writes some entries and what comes until a time, and syncs that. The file is opened each time, because somebody may have deleted it.
 fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<Batch>, end: Instant) -> io::Result<()> {
-    if !folder.try_exists()? {
-        folder::create(folder, folder::Access::Owner)?;
-    }
-    check_room(folder)?;
     let mut file = open_newest(folder)?;
     loop {
-        let mut lines = Vec::new();
-        for entry in &*unwritten {
-            // The line break comes first, because a power loss may have cut the last line.
-            lines.push(b'\n');
-            serde_json::to_writer(&mut lines, entry)?;
-        }
-        file.write_all(&lines)?;
+        write_lines(&mut file, unwritten)?;
         unwritten.clear();
         match end.checked_duration_since(Instant::now()).map(|left| waiting.recv_timeout(left)) {
             Some(Ok(next)) => {
@@ -111,8 +101,28 @@ fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<
     }
 }
 
+/// Appends entries at once and without a sync, for a practice cluster.
+#[doc(hidden)]
+pub fn append_to_action_log(inputs: &Path, entries: &[LogEntry]) -> io::Result<()> {
+    write_lines(&mut open_newest(&action_log_folder(inputs))?, entries)
+}
+
+fn write_lines(file: &mut File, entries: &[LogEntry]) -> io::Result<()> {
+    let mut lines = Vec::new();
+    for entry in entries {
+        // The line break comes first, because a power loss may have cut the last line.
+        lines.push(b'\n');
+        serde_json::to_writer(&mut lines, entry)?;
+    }
+    file.write_all(&lines)
+}
+
 /// Opens the newest file, or begins another one and removes the oldest.
 fn open_newest(folder: &Path) -> io::Result<File> {
+    if !folder.try_exists()? {
+        folder::create(folder, folder::Access::Owner)?;
+    }
+    check_room(folder)?;
     let files = folder::numbered(folder, ACTION_LOG_PREFIX)?;
     let mut options = OpenOptions::new();
     options.append(true).create(true).mode(0o600);

@@ -34,6 +34,8 @@ use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::{error, info, warn};
 
 pub(crate) use action_log::ActionLogWriter;
+#[doc(hidden)]
+pub use action_log::append_to_action_log;
 pub use archive::Archive;
 pub use cib_file::{CibFile, ConfigurationError, EMPTY, EMPTY_STANDALONE, first_configuration};
 pub(crate) use destroyed::set_aside;

@@ -5,6 +5,7 @@ use std::time::{Duration, SystemTime};
 
 use pengine::Cib;
 use pengine::cib::{ConfiguredResource, ElementRef};
+use pengine::history::LogEntry;
 use pengine::transition::Work;
 use pengine_control::{Change, Request, ResourceChange};
 use pengine_controller::compat::call_of;
@@ -58,6 +59,7 @@ pub struct PracticeCluster {
 pub(crate) enum Record {
     Configuration(String),
     Input(TransitionInput),
+    Actions(Vec<LogEntry>),
 }
 
 fn time(now: Now) -> Time {
@@ -203,6 +205,8 @@ impl PracticeCluster {
     /// Takes what a daemon would have saved since the last call.
     pub(crate) fn take_records(&mut self) -> Vec<Record> {
         self.records.extend(self.controller.core_mut().take_inputs().into_iter().map(Record::Input));
+        let actions = self.controller.take_log_entries();
+        self.records.extend((!actions.is_empty()).then_some(Record::Actions(actions)));
         std::mem::take(&mut self.records)
     }
 

@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use pengine::history::LogEntry;
 use pengine::{Cib, CibError};
 use pengine_control::Event as ClusterEvent;
 use serde::{Deserialize, Serialize};
 
 use super::{Clock, Controller, Error, Input, Notice, State, Time};
-use crate::core::{Address, Answer, Ask, Call, Checks, Core, CoreInput, RequestId, Settings, Terms};
+use crate::core::{ActionLogger, Address, Answer, Ask, Call, Checks, Core, CoreInput, RequestId, Settings, Terms};
 use crate::rejection::Rejection;
 
 /// Something for the clients of a socket.
@@ -28,6 +29,9 @@ pub(super) struct Clients {
     messages: Option<VecDeque<Message>>,
     /// The controller's own request that is being made, and its refusal.
     own: Option<(RequestId, Option<Rejection>)>,
+    /// The action log, which only a program with a socket keeps.
+    #[serde(skip)]
+    pub(super) logger: Option<ActionLogger>,
 }
 
 impl Clients {
@@ -51,10 +55,12 @@ impl Clients {
 #[doc(hidden)]
 impl Controller {
     /// A controller that answers as the daemon of one node. Like the daemon, it accepts any document. The caller must take the
-    /// inputs of its transitions from the core.
+    /// inputs of its transitions from the core, and the entries of its action log.
     pub fn with_socket(settings: Settings, cib: &Cib, now: Time) -> Result<Self, CibError> {
+        let logger = ActionLogger::new(settings.node.clone());
         let mut controller = Self::with_core(Core::new(settings, cib, Clock::starting_at(now).now())?, now);
         controller.state.clients.keep_messages();
+        controller.state.clients.logger = Some(logger);
         Ok(controller)
     }
 
@@ -64,6 +70,10 @@ impl Controller {
         let own = self.state.clients.next_id();
         self.state.clients.of_socket.insert(own, address);
         self.state.run(Input::Core(CoreInput::Call(Address::of(own), Box::new(call))));
+    }
+
+    pub fn take_log_entries(&mut self) -> Vec<LogEntry> {
+        self.state.clients.logger.as_mut().map(ActionLogger::take).unwrap_or_default()
     }
 
     pub fn poll_message(&mut self) -> Option<Message> {

@@ -241,6 +241,7 @@ impl State {
     }
 
     fn note(&mut self, effect: CoreOutput) {
+        self.clients.logger.iter_mut().for_each(|logger| logger.note_output(self.clock.now().epoch_s, &effect));
         Notice::of(&effect).into_iter().for_each(|notice| self.notify(notice));
         match effect {
             CoreOutput::Adopted(_) => self.follow_configured_nodes(),

@@ -8,7 +8,9 @@ use pengine_control::{Event, Happening};
 use super::fencing::{FencingId, FencingRecord};
 use super::remotes::state::RemoteChange;
 use super::status_change::StatusChange;
-use super::{CallEnd, CallResult, FencingChange, Membership, Operation, SharedChange, StateChange, WorkerReport, reason_of};
+use super::{
+    CallEnd, CallResult, CoreOutput, FencingChange, Membership, Operation, SharedChange, StateChange, WorkerReport, reason_of,
+};
 
 /// Collects the entries until they are taken. Times are in seconds since the epoch.
 #[derive(Debug, Clone, Default)]
@@ -41,6 +43,16 @@ impl ActionLogger {
 
     fn log(&mut self, time: i64, node: &str, event: LogEvent) {
         self.entries.push(LogEntry { time, node: node.to_owned(), event });
+    }
+
+    /// Notes an output of a core in this process.
+    pub(crate) fn note_output(&mut self, now: i64, output: &CoreOutput) {
+        match output {
+            CoreOutput::Publish(event) => self.note_event(event),
+            CoreOutput::StateChanged(change) => self.note_state_change(now, change),
+            CoreOutput::Share(change) => self.note_shared_change(now, change),
+            _ => {}
+        }
     }
 
     /// Notes an event that the coordinator has published.
