@@ -37,6 +37,9 @@ struct Incident {
     subjects: BTreeMap<String, Option<i64>>,
     /// Something has failed, so it is reported even if it is over before that.
     has_failure: bool,
+    /// The resources that have been waiting for their start since one of its subjects was unwell, such as the address of a primary.
+    #[serde(default)]
+    waiting: BTreeSet<String>,
 }
 
 impl Ledger {
@@ -76,19 +79,13 @@ impl Ledger {
             }
             unwell.insert(subject);
         }
-        for (subject, well_since) in self.new.iter_mut().chain(&mut self.reported).flat_map(|incident| &mut incident.subjects) {
-            if unwell.contains(subject) {
-                *well_since = None;
-            } else if survey.is_complete {
-                well_since.get_or_insert(now);
-            }
-        }
         troubled.retain(|&subject| self.reported.iter().all(|incident| !incident.subjects.contains_key(subject)));
         for subject in troubled {
             let incident = self.new.get_or_insert_with(|| Incident::new(now, self.revision));
             incident.subjects.insert(subject.clone(), None);
             incident.has_failure |= failed.contains(subject);
         }
+        self.new.iter_mut().chain(&mut self.reported).for_each(|incident| incident.follow(now, &unwell, survey));
         let is_due = |since: i64| now.abs_diff(since) >= u64::from(delay_s);
         self.end_incidents(is_due);
         self.new.take_if(|incident| !incident.has_failure && incident.subjects.values().all(Option::is_some));
@@ -118,7 +115,22 @@ impl Ledger {
 impl Incident {
     fn new(now: i64, revision: u64) -> Self {
         let notice = Notice { id: format!("{now}-{revision}"), began: now, ..Notice::default() };
-        Self { notice, subjects: BTreeMap::new(), has_failure: false }
+        Self { notice, subjects: BTreeMap::new(), has_failure: false, waiting: BTreeSet::new() }
+    }
+
+    /// Notes since when each subject is well again.
+    fn follow(&mut self, now: i64, unwell: &BTreeSet<&String>, survey: &Survey) {
+        self.waiting.retain(|resource| !survey.is_complete || survey.starting.contains(resource));
+        if self.subjects.keys().any(|subject| unwell.contains(subject)) {
+            self.waiting.extend(survey.starting.iter().cloned());
+        }
+        for (subject, well_since) in &mut self.subjects {
+            if unwell.contains(subject) {
+                *well_since = None;
+            } else if survey.is_complete && self.waiting.is_empty() {
+                well_since.get_or_insert(now);
+            }
+        }
     }
 
     /// Keeps the earlier words if a cleanup has left none.

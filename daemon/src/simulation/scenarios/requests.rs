@@ -305,10 +305,7 @@ fn a_failed_promotion_costs_a_healthy_primary_no_second_demotion() {
     world.run_for(1_000_000);
     assert_eq!((world.promoted("db"), world.calls("db", "demote").len()), (vec![1], demotions));
     let problems = world.health(1).problems;
-    assert!(
-        problems.iter().any(|problem| problem.text.contains("stays promoted on its current node, although n3")),
-        "{problems:?}"
-    );
+    assert!(problems.iter().any(|problem| problem.text.contains("doesn't move, although n3")), "{problems:?}");
     assert!(!plan_of(&mut world, mark(2)).contains("* Demote"));
     let settings = pengine::Settings { now: 1, ..pengine::Settings::default() };
     let explanation = pengine::explain::diagnose(world.document(1), &settings, "db", None).unwrap().to_text();

@@ -207,7 +207,7 @@ impl fmt::Display for IssueKind {
             ),
             Self::PassedOver { resource, nodes } => {
                 format!(
-                    "{resource} stays promoted on its current node, although {0} is preferred; clean up the failure to retry the promotion on {0}",
+                    "the primary of {resource} doesn't move, although {0} is preferred; clean up the failure to retry the promotion on {0}",
                     list(nodes)
                 )
             }

@@ -1,10 +1,14 @@
 //! The troubles of a cluster, for the alerts about incidents.
 
-use pengine::outcome::{Groups, Outcome};
+use std::collections::BTreeSet;
+
+use pengine::base_name;
+use pengine::outcome::{Effect, EffectKind, Groups, Outcome};
 use pengine_control::{Evidence, TransitionState};
 
 use super::Overview;
-use super::troubles::{Trouble, recovering, troubles};
+use super::troubles::{Trouble, awaited_primaries, recovering, troubles};
+use crate::verdict::pending_word;
 
 /// What is wrong with a cluster at one moment.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -19,6 +23,8 @@ pub struct Survey {
     pub troubles: Vec<Trouble>,
     /// What is down.
     pub outage: Outcome,
+    /// The resources that are about to start, or whose start has not ended.
+    pub starting: BTreeSet<String>,
     /// The groups and fence devices.
     pub groups: Groups,
     /// Whether all else is known to be well. That isn't so while the cluster finds out what runs.
@@ -41,8 +47,15 @@ impl Overview<'_> {
             let status = self.status_without_text(&reading.status);
             survey.groups = Groups::of(context.document.cib());
             survey.outage = verdict.outage(&status, &survey.groups);
+            // A promotion that is under way is no problem, but a message about an incident must not pass over it.
+            let awaited = &awaited_primaries(&status) - &survey.outage.resources(EffectKind::is_outage);
+            let awaited = Vec::from_iter(awaited.into_iter().map(|name| Effect::new(EffectKind::NoPrimary, name)));
+            survey.outage.effects.splice(..0, awaited);
             survey.troubles = troubles(&verdict, &reading.status.nodes);
             survey.troubles.extend(recovering(&status));
+            let begun = status.resources.iter().filter(|found| found.pending.as_deref() == pending_word("start"));
+            survey.starting =
+                begun.map(|found| base_name(&found.id).to_owned()).chain(verdict.starting().iter().cloned()).collect();
             survey.is_complete = self.executor.state(context) != TransitionState::Starting && !self.is_probing();
         }
         survey

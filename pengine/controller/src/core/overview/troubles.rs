@@ -74,9 +74,17 @@ pub(super) fn recovering(status: &ClusterStatus) -> Vec<Trouble> {
     if status.transition.state == TransitionState::Idle {
         return Vec::new();
     }
-    let those = |is_meant: &dyn Fn(&ResourceStatus) -> bool| -> BTreeSet<&str> {
-        status.resources.iter().filter(|found| is_meant(found)).map(|found| base_name(&found.id)).collect()
-    };
-    let [replicas, primaries] = [Role::Unpromoted, Role::Promoted].map(|role| those(&|found| found.role == role.as_str()));
-    (&(&replicas - &primaries) | &those(&|found| found.pending.is_some())).into_iter().map(unfinished).collect()
+    (&awaited_primaries(status) | &those(status, |found| found.pending.is_some())).into_iter().map(unfinished).collect()
+}
+
+/// The resources of a busy cluster that have replicas, and no primary yet.
+pub(super) fn awaited_primaries(status: &ClusterStatus) -> BTreeSet<&str> {
+    let is_busy = status.transition.state != TransitionState::Idle;
+    let [replicas, primaries] =
+        [Role::Unpromoted, Role::Promoted].map(|role| those(status, |found| is_busy && found.role == role.as_str()));
+    &replicas - &primaries
+}
+
+fn those(status: &ClusterStatus, is_meant: impl Fn(&ResourceStatus) -> bool) -> BTreeSet<&str> {
+    status.resources.iter().filter(|found| is_meant(found)).map(|found| base_name(&found.id)).collect()
 }

@@ -69,7 +69,7 @@ impl Comparison<'_> {
                 return vec![Effect { is_old: self.old.places.is_empty(), ..self.effect(kind, &none, &none) }];
             }
             Some(kind) => {
-                Some(Effect { is_old: with_role(&self.old.places, Role::Promoted).is_empty(), ..self.effect(kind, &none, &none) })
+                vec![Effect { is_old: with_role(&self.old.places, Role::Promoted).is_empty(), ..self.effect(kind, &none, &none) }]
             }
             None => self.of_primary(),
         };
@@ -92,18 +92,16 @@ impl Comparison<'_> {
         [&(&old - &new) - &with_role(&self.new.remnants, least), &new - &old, &new & &old]
     }
 
-    fn of_primary(&self) -> Option<Effect> {
+    fn of_primary(&self) -> Vec<Effect> {
         let [mut left, came, kept] = self.changes(Role::Promoted);
         if !came.is_empty() {
-            return Some(self.effect(if left.is_empty() { EffectKind::Promote } else { EffectKind::Switch }, &left, &came));
+            return vec![self.effect(if left.is_empty() { EffectKind::Promote } else { EffectKind::Switch }, &left, &came)];
         }
         // A stop says more than the demotion before it.
         left.retain(|node| self.new.places.contains_key(*node));
-        if !left.is_empty() {
-            return Some(self.effect(EffectKind::Demote, &left, &came));
-        }
         let again = &kept & &self.nodes_of(Act::Promote);
-        (!again.is_empty()).then(|| self.effect(EffectKind::PromoteAgain, &left, &again))
+        let promotion = (!again.is_empty()).then(|| self.effect(EffectKind::PromoteAgain, &came, &again));
+        promotion.into_iter().chain((!left.is_empty()).then(|| self.effect(EffectKind::Demote, &left, &came))).collect()
     }
 
     fn of_instances(&self, after: &State) -> Vec<Effect> {

@@ -134,6 +134,8 @@ impl<'m> OpenIncident<'m> {
         let mut outcome = self.outcome();
         let is_open = |name: &String| self.unfinished.contains(&name.as_str()) && !self.last.marks.is_present;
         outcome.unfenced.retain(|node| !is_open(node) || self.last.marks.unfenced.contains(node));
+        // The cluster waits for a daemon that restarts, and doesn't try to fence its node.
+        outcome.unfenced.retain(|node| !self.last.marks.crashed_daemons.contains(node));
         // A resource that has never run, or that an earlier incident has left down, is no part of this one.
         let is_own = |name: &String| self.hit.contains(name);
         let is_blocked = outcome.is_blocked();

@@ -21,6 +21,11 @@ impl LogEntry {
         }
     }
 
+    /// The transition of an operation that runs once.
+    fn planning_transition(&self) -> Option<&str> {
+        self.operation().filter(|call| call.interval_ms.is_none())?.transition.as_deref()
+    }
+
     fn is_loss_of_node(&self) -> bool {
         matches!(self.event, LogEvent::Membership { change: Passage::Lost, .. })
     }
@@ -53,9 +58,12 @@ impl ActionLog {
     pub fn outcome(&self, since: i64, awaited: &BTreeSet<String>, groups: Groups) -> Outcome {
         let (mut entries, mut steps, mut down_since) = (Vec::new(), Vec::new(), BTreeMap::new());
         let (mut loss, mut busy_until) = (None, None);
-        for entry in self.in_causal_order(since) {
+        let ordered = self.in_causal_order(since);
+        // A move that fails has already stopped something.
+        let failed = ordered.iter().find(|entry| entry.failure().is_some()).and_then(|entry| entry.planning_transition());
+        for entry in ordered {
             let (step, failure) = (entry.step(), entry.failure());
-            if failure.is_some() || entry.is_loss_of_node() {
+            if failure.is_some() || entry.is_loss_of_node() || failed.is_some() && entry.planning_transition() == failed {
                 busy_until.get_or_insert(entry.end());
             }
             let is_close = busy_until.is_some_and(|end: i64| entry.time.saturating_sub(end) <= PAUSE_S);
