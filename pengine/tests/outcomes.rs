@@ -98,10 +98,12 @@ fn the_first_two_lines_tell_of_each_planned_stop_move_and_change_of_primary() {
     let (mut asked, mut silent) = (0, Vec::new());
     for file in files.iter().step_by(one_in) {
         let (summary, mut planned) = (pengine(&["simulate", "-R", "-x", file]).1, BTreeMap::<_, Vec<_>>::new());
+        // The summary calls it a move if a primitive is active on several nodes, and keeps one of them.
+        let is_on_several = |name: &str| summary.lines().any(|line| line.contains(&format!("* {name}\t")) && line.contains('['));
         for line in summary.lines().skip_while(|line| *line != "Transition Summary:").filter(|line| !line.contains("blocked")) {
             if let ["*", verb, name, ..] = Vec::from_iter(line.split_whitespace())[..] {
                 let primitive = name.split(':').next().unwrap();
-                words_for(verb, primitive != name)
+                words_for(verb, primitive != name || is_on_several(name))
                     .into_iter()
                     .for_each(|words| planned.entry(primitive).or_default().push(words));
             }

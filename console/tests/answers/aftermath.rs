@@ -20,6 +20,11 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, found: &mut Findings
         status.split("it waits for ").skip(1).filter_map(|rest| Some(rest.lines().next()?.split_once(", which does not run")?.0));
     let has_primary = |name: &str| story.after.get(name).is_some_and(|nodes| nodes.values().any(|&is_promoted| is_promoted));
     found.require(!awaited.any(has_primary), "1 reasons", || status.clone());
+    if let Some(name) = status.lines().find_map(|line| Some(line.strip_prefix("  * ")?.split_once(" should stop on ")?.0)) {
+        let text = live.program.run(&format!("pengine explain -L {name}")).text;
+        let is_misleading = ["stays as it is.", "will be stopped."].iter().any(|end| first_line(&text).ends_with(end));
+        found.require(!is_misleading, "1 blocked stop", || format!("{status}{text}"));
+    }
     let page = live.page("/");
     for (who, line) in [
         ("1 status", first_line(&status)),
@@ -33,6 +38,7 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, found: &mut Findings
     if !story.event.failed_nodes().is_empty() {
         let history = unfolded(&run("pengine history"));
         let incidents = Vec::from_iter(history.iter().filter_map(|line| Some(line.split_once("Incident: ")?.1)));
+        found.require(!history.iter().any(|line| line.contains("outcome unknown")), "1 history", || history.join("\n"));
         story.judge_outages(subject, "1 history", &incidents.join(" "), found);
     }
 }

@@ -55,6 +55,7 @@ pub(crate) enum Next<'e> {
     /// Its start would be impossible, and no stop is planned.
     StaysAsItIs,
     Stops,
+    CannotStop,
     StopsAndCannotStart,
     /// The node is unknown for an attempt to connect, because the CIB doesn't show one that is under way.
     Starts(Option<&'e str>),
@@ -132,6 +133,7 @@ impl Explanation {
         let next = match self.kind {
             ResourceKind::Primitive => Some(self.next_of_primitive(caveats, is_held)),
             _ if is_held => None,
+            _ if !troubles.unstoppable.is_empty() && !self.runs() => Some(Next::CannotStop),
             _ => self.next_of_parts(troubles),
         };
         let unfenced = waits.iter().filter_map(|wait| match wait {
@@ -173,7 +175,7 @@ impl Explanation {
         }
     }
 
-    fn next_of_primitive(&self, Caveats { doubts, waits, .. }: Caveats<'_>, is_held: bool) -> Next<'_> {
+    fn next_of_primitive(&self, Caveats { doubts, waits, troubles }: Caveats<'_>, is_held: bool) -> Next<'_> {
         // What keeps it from stopping on a lost node no longer matters after the fencing.
         let is_lost = waits.iter().any(|wait| matches!(wait, Wait::Fencing { node, .. } if self.active_on.contains(node)));
         let is_connecting = waits.iter().any(|wait| matches!(wait, Wait::Connection { node } if *node == self.resource));
@@ -181,6 +183,7 @@ impl Explanation {
         match (&self.active_on[..], self.assigned_to.as_deref()) {
             _ if is_connecting => Next::Starts(None),
             _ if is_held => Next::StaysForNow,
+            _ if troubles.unstoppable.contains(&self.resource) => Next::CannotStop,
             (_, Some(_)) if is_lost && !can_start => Next::DecidedAfterFencing { is_about_start: true },
             _ if is_lost && !self.managed && !self.blocked => Next::DecidedAfterFencing { is_about_start: false },
             (_, None) if doubts.get(&self.resource) == Some(&Doubt::NotProbed) => Next::IsNotStarted,

@@ -20,13 +20,14 @@ const OFFERED: usize = 5;
 const WARNED: usize = 2;
 /// With so many solutions that disturb nothing, no later kind of change can come before them.
 const ENOUGH: usize = 3;
-/// The work that single changes may cost. A trial costs the number of elements in its CIB, and [`TRIAL_COST`].
+/// The work that single changes may cost. A trial costs the number of elements in its CIB.
 const SINGLES_BUDGET: usize = 4_000_000;
 /// The same for pairs.
-const PAIRS_BUDGET: usize = 300_000;
+const PAIRS_BUDGET: usize = 1_200_000;
+/// Smaller CIBs cost as much as one with so many elements. So they all get the same trials, however they are written.
+const LEAST_COST: usize = 2_000;
 /// How many single changes, and how many pairs, a diagnosis tries at most.
 const BLAMED: usize = 16;
-const TRIAL_COST: usize = 100;
 
 pub(super) struct Trials<'t> {
     /// The cluster before the events.
@@ -151,7 +152,7 @@ impl Trials<'_> {
         effort: &mut Effort,
         progress: &mut dyn FnMut(usize, usize),
     ) -> Vec<Hit> {
-        let cost = bench.cib.root().descendants().count() + TRIAL_COST;
+        let cost = bench.cib.root().descendants().count().max(LEAST_COST);
         let is_narrow = self.breadth == Breadth::Blamed;
         let most = |budget: usize| if is_narrow { BLAMED.min(budget / cost) } else { budget / cost };
         let (singles, others): (Vec<&Candidate>, Vec<&Candidate>) =
@@ -171,7 +172,10 @@ impl Trials<'_> {
         }
         effort.singles_left_out = left_out.len();
         if !hits.iter().any(|hit| hit.is_harmless() || is_narrow) {
-            let pairs = if is_narrow { pairs_with_repairs(singles, &others) } else { pairs(singles, &effective) };
+            let is_suspect =
+                |single: &&Candidate| self.changes_cause(single) || is_blamed(self.ties, &single.measure, self.causes);
+            let blamed = Vec::from_iter(singles.iter().copied().filter(is_suspect));
+            let pairs = if is_narrow { pairs_with_repairs(&blamed, &others) } else { pairs(singles, &blamed, &effective) };
             let count = pairs.len().min(most(PAIRS_BUDGET));
             let planned = effort.tried + count;
             for (first, second) in pairs.iter().take(count) {
@@ -200,6 +204,11 @@ impl Trials<'_> {
             (Err(has_effect), _) => return has_effect,
         }
         false
+    }
+
+    /// Whether a candidate changes a constraint that the causes name.
+    fn changes_cause(&self, candidate: &Candidate) -> bool {
+        self.causes.iter().flat_map(Chain::constraints).any(|id| id == candidate.topic)
     }
 
     /// People make a change long before the failure that they ask about, and the cluster may have moved resources by then.
@@ -242,26 +251,26 @@ impl Trials<'_> {
             also: side_effects(bench.course, course, &self.ties.subjects),
             danger: danger(self.ties, measure, course),
         };
-        Ok(Hit {
-            candidate: candidate.clone(),
-            solution,
-            steps: course.steps.len(),
-            is_blamed: self.causes.iter().flat_map(Chain::constraints).any(|id| id == candidate.topic),
-        })
+        Ok(Hit { candidate: candidate.clone(), solution, steps: course.steps.len(), is_blamed: self.changes_cause(candidate) })
     }
 }
 
-/// The pairs that are worth trying, the most promising first: room for a new constraint, two obstacles that hide each other, and
-/// anything after a change that has some effect.
-fn pairs<'c>(singles: &[&'c Candidate], effective: &[&'c Candidate]) -> Vec<(&'c Candidate, &'c Candidate)> {
+/// The pairs that are worth trying, the most promising first: a known cause and one that it hides, any two obstacles, room for a
+/// new constraint, and anything after a change that has some effect.
+fn pairs<'c>(
+    singles: &[&'c Candidate],
+    blamed: &[&'c Candidate],
+    effective: &[&'c Candidate],
+) -> Vec<(&'c Candidate, &'c Candidate)> {
     let those = |is_meant: &dyn Fn(&Candidate) -> bool| {
         singles.iter().copied().filter(|&candidate| is_meant(candidate)).collect::<Vec<_>>()
     };
     let (undoing, all) = (those(&Candidate::is_undoing), those(&|_| true));
     let (old, new) =
         (those(&|at| at.kind <= Kind::Revision && at.kind != Kind::Tie), those(&|at| matches!(at.kind, Kind::Tie | Kind::Pin)));
+    let blamed = Vec::from_iter(blamed.iter().copied().filter(|candidate| candidate.is_undoing()));
     let mut seen = BTreeSet::new();
-    let products = [(&undoing[..], &undoing[..]), (&old, &new), (effective, &undoing), (effective, &all)];
+    let products = [(&blamed[..], &undoing[..]), (&undoing, &undoing), (&old, &new), (effective, &undoing), (effective, &all)];
     let products = products
         .into_iter()
         .flat_map(|(firsts, seconds)| firsts.iter().flat_map(move |&first| seconds.iter().map(move |&second| (first, second))));

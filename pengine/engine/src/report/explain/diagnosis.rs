@@ -253,7 +253,17 @@ impl Diagnosis {
             self.observations.iter().any(is_about)
         };
         let unexplained: Vec<Chain> = self.chains.iter().filter(|chain| !is_explained(chain)).cloned().collect();
-        let of_facts = repairs.chain(advice(&unexplained, &waits, &self.troubles, self.tool)).chain(unblocking).map(Item::from);
+        // A trial can't bring back a lost node, so the search may find no remedy for this cause.
+        let lacks_quorum =
+            self.chains.iter().any(|chain| matches!(chain.fact, Fact::Decision { cause: MainCause::NoQuorum { .. } }));
+        let quorum = (lacks_quorum && !has_remedies)
+            .then(|| "restore the quorum: start the other nodes, or repair the network".to_owned());
+        let of_facts = quorum
+            .into_iter()
+            .chain(repairs)
+            .chain(advice(&unexplained, &waits, &self.troubles, self.tool))
+            .chain(unblocking)
+            .map(Item::from);
         let remedies = self.remedies.iter().map(|remedy| remedy_item(remedy, &self.explanation, self.tool));
         let Some(answer) = &self.answer else { return of_facts.chain(remedies).collect() };
         let advice = general_advice(answer, self.tool).into_iter().map(Item::from);

@@ -186,6 +186,7 @@ fn next_text(next: &Next<'_>) -> String {
         Next::StaysForNow => "stays there for now".to_owned(),
         Next::StaysAsItIs => "stays as it is".to_owned(),
         Next::Stops => "will be stopped".to_owned(),
+        Next::CannotStop => "should stop, but its stop is blocked".to_owned(),
         Next::StopsAndCannotStart => "will be stopped. Its next start is blocked".to_owned(),
         Next::Starts(None) => "will start".to_owned(),
         Next::Starts(Some(node)) => format!("will be started on {node}"),

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use crate::analysis::record::{AWAITED_DAEMON, FAILED_FENCING, nodes_with_attribute};
-use crate::model::{ResourceId, Role};
+use crate::model::{ActionKey, ResourceId, Role, Task};
 
+use super::super::Verdict;
 use super::super::context::ExplainContext;
 
 /// The names of primitives and nodes that are not well.
@@ -13,6 +14,9 @@ use super::super::context::ExplainContext;
 pub(crate) struct Troubles {
     pub failed: BTreeSet<String>,
     pub blocked: BTreeSet<String>,
+    /// The primitives that should stop on an online node, and whose stop waits for something that can't happen.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub unstoppable: BTreeSet<String>,
     /// The nodes whose last fencing has failed.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub unfenced: BTreeSet<String>,
@@ -40,6 +44,16 @@ pub(crate) struct Troubles {
 }
 
 impl ExplainContext<'_, '_> {
+    fn is_unstoppable(&self, leaf: ResourceId) -> bool {
+        let (run, resource) = (self.run, &self.run[leaf]);
+        let online = resource.active_on.iter().filter(|&&node| run[node].online && !run[node].unclean);
+        let mut stops = online.flat_map(|&node| run.plan.on_node(leaf, ActionKey::once(Task::Stop), node));
+        let starts = run.plan.with_key(leaf, ActionKey::once(Task::Start));
+        resource.managed
+            && (resource.next_role == Role::Stopped || starts.iter().any(|&start| !run[start].runnable))
+            && stops.any(|stop| !run[stop].optional && self.verdict_of(stop) != Verdict::Planned)
+    }
+
     pub(super) fn troubles(&self, leaves: &[ResourceId]) -> Troubles {
         let names = |is_meant: &dyn Fn(ResourceId) -> bool| {
             leaves.iter().copied().filter(|&leaf| is_meant(leaf)).map(|leaf| self.resource_name(leaf)).collect()
@@ -57,6 +71,7 @@ impl ExplainContext<'_, '_> {
             lacks_primary: clone.is_some_and(|clone| self.lacks_promotion(clone) && !has_primary(clone)),
             failed: names(&|leaf| self.run[leaf].failed),
             blocked: names(&|leaf| self.run[leaf].blocked),
+            unstoppable: names(&|leaf| self.is_unstoppable(leaf)),
             unfenced: nodes_with_attribute(self.run.cib, FAILED_FENCING),
             awaited: nodes_with_attribute(self.run.cib, AWAITED_DAEMON),
             last_voters: self.run.cluster.fenced_out_of_quorum().into_iter().map(|node| self.node_name(node)).collect(),
