@@ -34,12 +34,13 @@ step_scripts() {
   install_packages python3-venv shellcheck
   local linters=target/linters
   if { python3 -m venv "$linters" && "$linters/bin/pip" install --quiet ruff==0.17.8 mypy==2.5.0; } >/dev/null 2>&1; then
-    "$linters/bin/ruff" check --no-cache tests/clients tests/drills tests/machines tests/vms
-    "$linters/bin/ruff" format --no-cache --check tests/clients tests/drills tests/machines tests/vms
+    "$linters/bin/ruff" check --no-cache tests/clients tests/drills tests/machines tests/vms benches/placement
+    "$linters/bin/ruff" format --no-cache --check tests/clients tests/drills tests/machines tests/vms benches/placement
     "$linters/bin/mypy" --strict --cache-dir=/dev/null tests/drills/rig tests/drills/check
     MYPYPATH=tests/drills "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/drills/storm/{storm,judge,histories,teeth,weather}
     "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/machines/{site_of_machines.py,stack.py,check,check-causes,check-stacks}
     MYPYPATH=tests/machines "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/vms/{rig,check,guest/programs/writer}
+    "$linters/bin/mypy" --strict --cache-dir=/dev/null --ignore-missing-imports benches/placement
   else
     skip "ruff and mypy can't be installed from PyPI"
   fi

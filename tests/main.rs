@@ -21,6 +21,7 @@ mod oracle;
 mod planner;
 mod properties;
 mod registration;
+mod repairs;
 mod repeatable;
 mod robustness;
 mod rule_codes;

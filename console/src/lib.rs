@@ -26,6 +26,7 @@ mod history;
 mod icons;
 mod layout;
 mod links;
+mod load;
 mod manual;
 mod menu;
 mod node;

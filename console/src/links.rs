@@ -14,6 +14,7 @@ pub(crate) const FENCING: &str = "/fencing";
 pub(crate) const OPTIONS: &str = "/options";
 /// The page with the configuration as text.
 pub(crate) const EDIT: &str = "/edit";
+pub(crate) const LOAD: &str = "/load";
 /// The table of contents of the manual.
 pub(crate) const MANUAL: &str = "/manual/docs/SUMMARY.md";
 /// The page that breaks a practice cluster.

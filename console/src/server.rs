@@ -123,6 +123,7 @@ fn name_of(address: SocketAddr) -> String {
 fn routes(app: Shared) -> Router {
     Router::new()
         .merge(overview::routes())
+        .merge(crate::load::routes())
         .merge(change::routes())
         .merge(service::routes())
         .merge(node::routes())

@@ -79,8 +79,8 @@ pub use pengine_engine::{config, crm_language, history};
 pub mod controller {
     #[doc(inline)]
     pub use pengine_controller::{
-        Capacity, Change, Controller, Error, ErrorKind, Event, Instance, Job, JobId, NodeStatus, Notice, Outcome, Overcommitment,
-        Preview, Problem, ProblemKind, ResourceStatus, Status, Time,
+        Capacity, Change, Controller, Error, ErrorKind, Event, Instance, Job, JobId, Migration, NodeStatus, Notice, Outcome,
+        Overcommitment, Preview, Problem, ProblemKind, ResourceStatus, Status, Time,
     };
     #[doc(no_inline)]
     pub use pengine_engine::transition::Work;
@@ -111,6 +111,7 @@ pub mod guide {
     /// [manual-syntax]: crate::crm_language
     /// [manual-precautions]: crate::guide
     /// [manual-remote-nodes]: crate::guide
+    /// [manual-vms]: crate::guide
     /// [manual-planning]: crate::guide::planning
     ///
     #[doc = include_str!("../guides/library.md")]

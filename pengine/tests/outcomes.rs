@@ -121,3 +121,86 @@ fn the_first_two_lines_tell_of_each_planned_stop_move_and_change_of_primary() {
     println!("{asked} resources");
     assert!(asked > 0 && silent.is_empty(), "{}", silent.join("\n"));
 }
+
+#[test]
+fn each_command_names_a_loop_of_orders() {
+    let text = format!("{SHOP}order forth Mandatory: db-ip web\norder back Mandatory: web db-ip\n");
+    for (line, status) in [("status NEW", 0), ("status --nagios NEW", 2), ("audit NEW", 1), ("explain db-ip NEW", 0)] {
+        with_file(&text, line, status, &["their order constraints form a loop"]);
+    }
+}
+
+#[test]
+fn a_disabled_agent_is_the_cause_of_its_missing_attribute() {
+    let text = "node a\nnode b\nproperty fencing-enabled=false\nprimitive web Dummy\nprimitive ping ocf:pacemaker:ping\n\
+        clone pings ping meta target-role=Stopped\nlocation net web rule -inf: not_defined pingd\n";
+    for (line, status) in [("explain web NEW", 0), ("explain NEW --expect web~running", 1), ("audit NEW", 1)] {
+        with_file(text, line, status, &["pings is disabled", "pengine resource start pings"]);
+    }
+}
+
+#[test]
+fn a_template_disables_only_the_members_that_use_it() {
+    let text = "node a\nproperty fencing-enabled=false\nrsc_template off Dummy meta target-role=Stopped\nprimitive ip @off\n\
+        primitive db @off\nprimitive files Dummy\ngroup web files ip\norder after Mandatory: db web\n";
+    assert!(!with_file(text, "explain web NEW", 0, &["ip is disabled"]).contains("web is disabled"));
+    with_file(text, "status NEW", 0, &["files waits for a resource that doesn't run"]);
+}
+
+#[test]
+fn an_audit_says_that_a_loss_is_avoidable() {
+    let text = "node a utilization memory=32\nnode b utilization memory=32\nnode c utilization memory=32\n\
+        property fencing-enabled=false placement-strategy=balanced\nrsc_defaults resource-stickiness=1\n\
+        primitive x Dummy utilization memory=12\nprimitive y Dummy utilization memory=12\nprimitive big Dummy utilization memory=24\n";
+    with_file(text, "audit NEW", 1, &["This loss is avoidable", "make-room=true"]);
+}
+
+#[test]
+fn a_host_that_returns_is_filled_on_request() {
+    let cluster = Cluster::of(
+        "node a utilization memory=32\nnode b attributes standby=on utilization memory=32\n\
+         property fencing-enabled=false placement-strategy=balanced\nrsc_defaults resource-stickiness=1 allow-migrate=true\n\
+         primitive x Dummy utilization memory=8\nprimitive y Dummy utilization memory=8\n",
+    );
+    expect(&cluster, "node online b --wait", 0, "b is now out of standby");
+    expect(&cluster, "resource rebalance --dry-run", 0, "x from a to b");
+    expect(&cluster, "status", 0, "memory 16 of 32 (50%)");
+    expect(&cluster, "resource rebalance --max-moves 1 --wait", 0, "After 1 live migration they use between 25% and 25%");
+    expect(&cluster, "resource rebalance", 0, "Nothing was changed");
+    expect(&cluster, "history", 0, "rebalance");
+    assert_valid("status", &serde_json::from_str(&cluster.text("status --output-as json")).unwrap(), "the loads");
+}
+
+#[test]
+fn a_dry_run_names_a_swap() {
+    let cluster = Cluster::of(
+        "node a utilization memory=32\nnode b utilization memory=32\n\
+         property fencing-enabled=false placement-strategy=balanced\nrsc_defaults resource-stickiness=1 allow-migrate=true\n\
+         primitive x Dummy utilization memory=24\nprimitive y Dummy utilization memory=24\n",
+    );
+    expect(&cluster, "resource move x b --dry-run", 0, "x and y swap nodes");
+}
+
+const HOSTS: &str = "node a utilization memory=32\nnode b utilization memory=32\nnode c utilization memory=32\n\
+    property fencing-enabled=false placement-strategy=balanced make-room=true\nrsc_defaults resource-stickiness=100 allow-migrate=true\n";
+
+#[test]
+fn a_group_migrates_to_make_room_before_anything_restarts() {
+    let guests = "primitive x Dummy utilization memory=6\nprimitive y Dummy utilization memory=6\ngroup g x y\n\
+        primitive z Dummy meta allow-migrate=false utilization memory=12\nprimitive big Dummy utilization memory=24\n\
+        location l1 g 50: a\nlocation l2 z 50: b\nlocation l3 big 50: c";
+    with_file(&format!("{HOSTS}{guests}"), "explain NEW --node-fail c", 0, &["g migrates from a to b"]);
+}
+
+#[test]
+fn a_detour_is_part_of_the_plan() {
+    let guests = "primitive x Dummy utilization memory=24\nprimitive y Dummy utilization memory=24\n\
+        location l1 x 50: a\nlocation l2 y 50: b\nlocation l3 y -inf: c";
+    expect(&Cluster::of(&format!("{HOSTS}{guests}")), "resource move x b --wait", 0, "x migrated from a to b");
+}
+
+#[test]
+fn a_wait_reports_a_failed_migration() {
+    let cluster = Cluster::of(&format!("{HOSTS}primitive x Dummy params practice-fails=migrate_to"));
+    expect(&cluster, "node standby a --wait", 1, "the change is saved, but");
+}

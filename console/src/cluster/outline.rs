@@ -14,6 +14,8 @@ pub struct Outline {
     /// The outermost collective of each primitive that has one.
     collectives: HashMap<String, String>,
     pub(super) groups: Groups,
+    /// Some resource needs a capacity.
+    pub(crate) has_needs: bool,
 }
 
 impl Outline {
@@ -34,7 +36,9 @@ impl Outline {
                 collectives.extend(primitives.filter_map(|at| Some((at.attr("id")?.to_owned(), id.to_owned()))));
             }
         }
-        Self { version, collectives, groups: Groups::of(cib) }
+        let has_needs =
+            cib.section("resources").into_iter().flat_map(ElementRef::descendants).any(|part| part.name() == "utilization");
+        Self { version, collectives, has_needs, groups: Groups::of(cib) }
     }
 
     /// Whether the configuration is still the same.

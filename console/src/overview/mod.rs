@@ -17,6 +17,7 @@ use maud::{Markup, html};
 use crate::access::Visitor;
 use crate::app::Shared;
 use crate::layout::page;
+use crate::links::LOAD;
 use crate::problem::Problem;
 
 pub use crate::cluster::{Outline, state};
@@ -39,6 +40,7 @@ async fn overview(Visitor(session): Visitor, State(app): State<Shared>) -> Resul
             (verdict::element(&session, &view, &board))
             (fates::line(fates::Knowledge::Coming, &board, &view.down()))
             (digest::element(&board, &view.down()))
+            @if view.outline.has_needs { p { a href=(LOAD) { "How full are the nodes?" } } }
             (table::filter(&board))
             (table::board_element(&board, &view.down()))
         }

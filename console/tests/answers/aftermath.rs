@@ -25,10 +25,15 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, found: &mut Findings
         let is_misleading = ["stays as it is.", "will be stopped."].iter().any(|end| first_line(&text).ends_with(end));
         found.require(!is_misleading, "1 blocked stop", || format!("{status}{text}"));
     }
+    let (nagios, headline) = (run("pengine status --nagios"), first_line(&status));
+    let count = nagios.split("problems=").nth(1).and_then(|rest| rest.split(';').next()).unwrap();
+    found.require(count == "0" || headline.contains(&format!("has {count} problem")), "1 count", || {
+        format!("{headline}\n{nagios}")
+    });
     let page = live.page("/");
     for (who, line) in [
         ("1 status", first_line(&status)),
-        ("1 Nagios", first_line(&run("pengine status --nagios"))),
+        ("1 Nagios", first_line(&nagios)),
         ("1 banner", paragraph(&page, "class=\"headline\"")),
     ] {
         let said = outages(subject, &line);

@@ -266,6 +266,12 @@ fn judge_audit(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, 
 
 fn judge_preview(subject: &Subject, story: &Story, found: &mut Findings) {
     let Some((_, change)) = story.event.change() else { return };
+    // An embedder's agents set no attributes, so its preview can't know what the stop of ping leads to.
+    let is_ping =
+        |name: &String| subject.elements("primitive").any(|at| at.id() == Some(name) && at.attr("type") == Some("ping"));
+    if matches!(&story.event, Event::Stop(name) if is_ping(name)) {
+        return;
+    }
     // The library refuses configurations with errors, which a daemon may inherit.
     let Some(controller) = settled_controller(&subject.cib, &subject.nodes()) else { return };
     let places = |status: &pengine_controller::Status| -> Places {

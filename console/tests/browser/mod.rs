@@ -10,6 +10,7 @@ mod forms;
 mod history;
 mod hostile_names;
 mod large;
+mod load;
 mod log_in;
 mod node;
 mod pages;

@@ -31,8 +31,8 @@ pub mod worker;
 pub mod xpath;
 
 pub use controller::{
-    Capacity, Change, Controller, Error, ErrorKind, Event, Instance, Job, JobId, NodeStatus, Notice, Outcome, Overcommitment,
-    Preview, Problem, ProblemKind, ResourceStatus, Status, Time,
+    Capacity, Change, Controller, Error, ErrorKind, Event, Instance, Job, JobId, Migration, NodeStatus, Notice, Outcome,
+    Overcommitment, Preview, Problem, ProblemKind, ResourceStatus, Status, Time,
 };
 #[doc(hidden)]
-pub use controller::{Input, Message, Output};
+pub use controller::{Input, Message, Output, rebalance_change};

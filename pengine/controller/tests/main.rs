@@ -4,6 +4,8 @@
 mod builder;
 mod changes;
 mod costs;
+mod drains;
+mod fleet;
 mod jobs;
 mod lives;
 mod members;

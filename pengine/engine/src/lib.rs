@@ -41,7 +41,7 @@ pub use analysis::{
     masking::Masks,
     rebalancing::Rebalancing,
     resource_settings::ResourceSettings,
-    utilization::Utilization,
+    utilization::{Load, Utilization},
     wanted,
 };
 pub use base::limits::Limits;

@@ -9,7 +9,7 @@ mod planner;
 mod trials;
 
 use crate::cib::{Cib, NextChange, Options, RuleInput, is_instance, is_true};
-use crate::model::{Cluster, Diagnostic, NodeId, Precautions, ResourceId, SchedulerState, Settings};
+use crate::model::{Cluster, Diagnostic, NodeId, OwnScores, Precautions, ResourceId, SchedulerState, Settings};
 use crate::place::{self, node_criteria};
 use crate::plan::ordering::{self, implicit};
 use crate::plan::selection::{self, inputs::Selection};
@@ -117,6 +117,7 @@ impl<'c> Snapshot<'c> {
         implicit::create_all(&mut run);
         // A changed resource gets its stop or restart here, because the assignment changes actions that exist.
         configuration_changes::check_all(&mut run);
+        run.own_scores = OwnScores::of(&run.cluster);
         Placement { run: place::assign_all(run) }
     }
 }
@@ -207,6 +208,11 @@ impl Snapshot<'_> {
 }
 
 impl Schedule<'_> {
+    /// Whether a planner has left out the resources that haven't changed.
+    pub(crate) fn is_excerpt(&self) -> bool {
+        self.baseline.is_some()
+    }
+
     /// Returns the transition graph as a value.
     #[must_use]
     pub fn transition(&self) -> Transition {

@@ -219,6 +219,10 @@ pub(super) struct Saved {
 }
 
 impl ChangeArgs {
+    pub(super) fn waits(&self) -> bool {
+        self.wait.is_wanted()
+    }
+
     /// Only `--dry-run`.
     pub(super) fn dry_run() -> Self {
         Self { dry_run: true, ..Self::default() }

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use pengine::record::Parts;
-use pengine::{Cib, Settings, Snapshot};
+use pengine::{Settings, Snapshot};
 use pengine_control::exit_status;
 use serde::Serialize;
 
-use super::super::{CommandError, real_now, status};
+use super::super::{CommandError, real_now};
 use super::Daemon;
 use super::status::failed_operation;
 use super::table::{plain, table};
@@ -23,7 +23,7 @@ struct FailCount {
 
 /// Shows the fail counts of all resources, or of one, on all nodes or on one.
 pub(super) fn show(daemon: &Daemon, resource: Option<&String>, node: Option<&String>) -> Result<(), CommandError> {
-    let cib = Cib::parse(daemon.cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+    let cib = daemon.cib()?;
     let status = Snapshot::read(&cib, &Settings { now: real_now(), ..Settings::default() }).status();
     let unknown = |what, name| Err(CommandError::new(exit_status::NO_SUCH, format_args!("there is no {what} '{name}'")));
     let is_configured = |id: &str| Parts::of(cib.root(), id).is_some();

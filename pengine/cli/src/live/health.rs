@@ -1,5 +1,6 @@
 //! The state of the cluster together with its problems.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use pengine::outcome::{Outcome, Tense};
@@ -36,6 +37,9 @@ pub(crate) struct StatusReport {
     notes: Vec<Problem>,
     /// What is down.
     pub(super) outage: Outcome,
+    /// How full each node is, by capacity.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    loads: BTreeMap<String, BTreeMap<String, pengine::Load>>,
     /// The name of a file, and what its cluster is going to do.
     #[serde(skip)]
     pub(super) saved: Option<(String, Outcome)>,
@@ -56,9 +60,12 @@ impl StatusReport {
     pub(super) fn ask(daemon: &Daemon, client: &mut Client) -> Result<Self, CommandError> {
         let recorded = status_over(client)?;
         let reply = health_over(client)?;
-        let mut report = Self::new(recorded, reply, Outline::of(&super::configuration_over(client)?), || {
-            evidence::of_cluster(&SocketArg::of(Some(daemon.socket.clone())))
-        });
+        let mut cib = super::configuration_over(client)?;
+        if pengine::cib::resources_share_capacity(&cib) {
+            cib = daemon.cib()?;
+        }
+        let mut report =
+            Self::new(recorded, reply, Outline::of(&cib), || evidence::of_cluster(&SocketArg::of(Some(daemon.socket.clone()))));
         if let (Some(health), Some(socket)) = (&mut report.health, &daemon.named_socket) {
             health
                 .problems
@@ -112,6 +119,7 @@ impl StatusReport {
             health,
             notes: details.unwrap_or_default().notes,
             outage: verdict.outage(&recorded, &outline.groups),
+            loads: outline.utilization.loads.clone(),
             saved: None,
             outline: outline.doubting(&verdict),
             verdict,

@@ -20,6 +20,7 @@ pub(super) mod pair;
 pub(super) mod palette;
 mod plan;
 mod preview;
+mod rebalance;
 pub(super) mod remote_addition;
 mod resource;
 mod selection;
@@ -259,6 +260,11 @@ impl Daemon {
     fn configuration(&self) -> Result<(EditableCib, Version), CommandError> {
         let (xml, version) = self.cib_text(None)?;
         Ok((EditableCib::parse(&xml).map_err(|error| CommandError::new(exit::UNREADABLE, error))?, version))
+    }
+
+    /// The configuration with the state.
+    fn cib(&self) -> Result<Cib, CommandError> {
+        Cib::parse(self.cib_text(None)?.0).map_err(|error| CommandError::new(crate::status::UNREADABLE, error))
     }
 
     fn status(&self) -> Result<ClusterStatus, CommandError> {

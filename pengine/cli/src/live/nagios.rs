@@ -65,8 +65,8 @@ fn summary(report: &StatusReport) -> String {
     let verdict = &report.verdict;
     let critical = verdict.issues().iter().find(|issue| issue.is_critical());
     let explains = |problem: &&Issue| critical.is_some_and(|issue| base_name(issue.subject()) == base_name(problem.subject()));
-    let first = verdict.problems().find(explains).or_else(|| verdict.problems().next());
-    let problem = match (first, verdict.problems().count()) {
+    let problems = verdict.distinct_problems();
+    let problem = match (problems.iter().find(explains).or(problems.first()), problems.len()) {
         (None, _) => return report.headline().1,
         (Some(problem), 1) => problem.to_string(),
         (Some(problem), count) => format!("{problem} (and {} more)", count - 1),
@@ -80,7 +80,7 @@ fn performance_data(report: &StatusReport) -> String {
     let active = status.resources.iter().filter(|resource| resource.node.is_some() && !status.is_unknown(resource)).count();
     format!(
         " | problems={};;;0 nodes_online={online};;;0;{} resources_active={active};;;0 failures={};;;0",
-        verdict.problems().count(),
+        verdict.distinct_problems().len(),
         status.nodes.len(),
         status.failures.len()
     )

@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::ElementRef;
+use pengine::cib::resources_share_capacity;
 use pengine::outcome::Groups;
 use pengine::record::{ConfiguredRemote, configured_remotes};
 use pengine::report::document::Role;
 use pengine::wanted::{ConfigurationView, Wanted};
 use pengine::{Cib, Settings, base_name};
+use pengine::{Snapshot, Utilization};
 use pengine_control::{ClusterStatus, NodeStatus, ResourceStatus};
 use pengine_controller::verdict::{Issue, Verdict};
 
@@ -26,11 +28,16 @@ pub(super) struct Outline {
     disabled: BTreeSet<String>,
     /// The primitives that may run on a node which has not been probed.
     doubtful: BTreeSet<String>,
+    /// It is empty unless the CIB has a state, and capacities count.
+    pub(super) utilization: Utilization,
 }
 
 impl Outline {
     pub(super) fn of(cib: &Cib) -> Self {
-        let view = ConfigurationView::of(cib, &Settings { now: real_now(), ..Settings::default() });
+        let settings = Settings { now: real_now(), ..Settings::default() };
+        let view = ConfigurationView::of(cib, &settings);
+        let has_loads =
+            resources_share_capacity(cib) && cib.section("status").is_some_and(|status| status.child("node_state").is_some());
         let tops = cib.section("resources").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id);
         let members = tops.flat_map(|top| view.all_primitives_of(top).map(move |member| (member.clone(), top.to_owned())));
         Self {
@@ -39,6 +46,7 @@ impl Outline {
             parents: members.filter(|(member, top)| member != top).collect(),
             disabled: view.primitives().keys().filter(|id| view.is_told_to_stop(id)).cloned().collect(),
             doubtful: BTreeSet::new(),
+            utilization: if has_loads { Snapshot::read(cib, &settings).utilization() } else { Utilization::default() },
         }
     }
 
@@ -57,7 +65,15 @@ impl Outline {
             None => "",
         };
         let rows: Vec<_> = status.nodes.iter().map(|node| [plain(&node.name), node_state(node), plain(role(node))]).collect();
-        table(palette, ["NODE", "STATE", "ROLE"], &rows)
+        if self.utilization.loads.is_empty() {
+            return table(palette, ["NODE", "STATE", "ROLE"], &rows);
+        }
+        let with_load = |[name, state, role]: [Cell; 3]| {
+            let loads = self.utilization.loads.get(&name.1).into_iter().flatten();
+            let load = plain(Vec::from_iter(loads.map(|(capacity, load)| format!("{capacity} {load}"))).join(", "));
+            [name, state, role, load]
+        };
+        table(palette, ["NODE", "STATE", "ROLE", "LOAD"], &Vec::from_iter(rows.into_iter().map(with_load)))
     }
 
     pub(super) fn resource_table(&self, palette: Palette, status: &ClusterStatus) -> String {
@@ -81,7 +97,10 @@ impl Outline {
     }
 
     fn state(&self, resource: &ResourceStatus) -> Cell {
+        let migration = self.utilization.migrations.iter().find(|migration| migration.resource == resource.id);
+        let migration = migration.map(|migration| format!("migrating to {}", migration.to)).unwrap_or_default();
         let words = [
+            (!migration.is_empty(), &*migration),
             (resource.failed, "failed"),
             (resource.blocked, "blocked"),
             (!resource.managed && !resource.blocked, "unmanaged"),

@@ -9,6 +9,7 @@ use pengine_control::{Change, ExtendedRequest, ResourceChange, exit_status};
 use super::super::CommandError;
 use super::change::{ChangeArgs, Submission, unused_force};
 use super::moves::{BanArgs, MoveArgs};
+use super::rebalance::RebalanceArgs;
 use super::{CommonArgs, Daemon, configure, fail_counts, selection, status_over};
 
 const EXAMPLES: &str = "\
@@ -73,6 +74,9 @@ enum ResourceCommand {
     /// Remove the constraints of 'move' and 'ban': 'clear web', or 'clear web NODE' for one node
     #[command(visible_alias = "unmove", aliases = ["unmigrate", "unban"], override_usage = "pengine resource clear [OPTIONS] <RESOURCE>... [NODE]")]
     Clear(OnNodeArgs),
+    /// Even out the load of the nodes by live migrations, and leave no constraint behind
+    #[command(mut_arg("force", unused_force))]
+    Rebalance(RebalanceArgs),
     /// Clear failures, and probe again: 'cleanup' for all, 'cleanup web', or 'cleanup web NODE'
     #[command(mut_arg("force", unused_force), mut_arg("resources", |names| names.required(false)))]
     #[command(override_usage = "pengine resource cleanup [OPTIONS] [RESOURCE]... [NODE]")]
@@ -148,6 +152,7 @@ impl ResourceArgs {
                 args.common.make(daemon, names, &ResourceChange::Clear { node })
             }
             ResourceCommand::Cleanup(args) => args.clean_up(daemon),
+            ResourceCommand::Rebalance(args) => args.run(daemon),
             ResourceCommand::Refresh(args) => args.run(daemon),
             ResourceCommand::Failcount { resource, node, named_node } => {
                 fail_counts::show(daemon, resource.as_ref(), node.as_ref().or(named_node.as_ref()))

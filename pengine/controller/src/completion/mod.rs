@@ -35,6 +35,8 @@ pub struct Expectation {
     before: Observation,
     /// The failures that have been there all the time.
     old_failures: Vec<Failure>,
+    /// The cluster forgets these when their resources have started again.
+    failed_migrations: Vec<Failure>,
     /// An older daemon makes none.
     forecast: Option<Forecast>,
     /// The resources and constraints that the command names.
@@ -61,7 +63,14 @@ impl Expectation {
                 change => changes.push(change),
             }
         }
-        Self { changes, old_failures: before.status.failures.clone(), before, forecast: forecast.cloned(), named: Vec::new() }
+        Self {
+            changes,
+            old_failures: before.status.failures.clone(),
+            failed_migrations: Vec::new(),
+            before,
+            forecast: forecast.cloned(),
+            named: Vec::new(),
+        }
     }
 
     /// The same for a command with these names of resources and locations. If it only repeats a change, that is not carried out while
@@ -74,6 +83,11 @@ impl Expectation {
     /// Notes a state while the cluster is at work. A failure that is cleaned up and occurs again is new.
     pub fn observe(&mut self, status: &ClusterStatus) {
         self.old_failures.retain(|failure| status.failures.contains(failure));
+        for failure in status.failures.iter().filter(|failure| failure.operation == "migrate_to") {
+            if !self.old_failures.contains(failure) && !self.failed_migrations.contains(failure) {
+                self.failed_migrations.push(failure.clone());
+            }
+        }
     }
 
     /// Judges a cluster that has nothing left to do. The CIB needs only the configuration.
@@ -84,7 +98,8 @@ impl Expectation {
         let is_new = |failure: &&Failure| {
             !self.old_failures.contains(failure) && blame.concerns(&failure.resource) && self.may_have_caused(failure)
         };
-        let failures: Vec<Failure> = after.status.failures.iter().filter(is_new).cloned().collect();
+        let forgotten = self.failed_migrations.iter().filter(|failure| !after.status.failures.contains(failure));
+        let failures: Vec<Failure> = forgotten.chain(&after.status.failures).filter(is_new).cloned().collect();
         if !failures.is_empty() {
             return Judgement { miss: Some(Miss::Failures(failures)), warnings: Vec::new() };
         }

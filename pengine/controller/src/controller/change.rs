@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use pengine::careful::{REBALANCE, Rebalance};
+use pengine::cib::ElementRef;
 use pengine::config::{Config, ConfigBuilder, busy_node_text};
 use pengine::explain::{self, Measure};
 use pengine::record::ticket_states;
@@ -38,12 +40,33 @@ enum Kind {
     Command(control::Change),
     /// All of them, or none.
     Steps(Vec<Change>),
+    Add(Box<ConfigBuilder>),
+    /// With at most so many moves.
+    Rebalance(u32),
+    UnlessOthersStop(Box<Change>),
 }
 
 impl Change {
     /// Adds, replaces and removes parts of the configuration, as [`ConfigBuilder::update`] describes. Everything else stays.
     pub fn update(parts: ConfigBuilder) -> Self {
         Self(Kind::Update(Box::new(parts)))
+    }
+
+    /// The same, but it is refused if one of its resources exists already. An update would replace that one, and may restart it.
+    pub fn create(parts: ConfigBuilder) -> Self {
+        Self(Kind::Add(Box::new(parts)))
+    }
+
+    /// Evens out the load of the nodes by at most so many live migrations. It leaves no constraint behind, and is refused while
+    /// resources start, stop or move.
+    pub fn rebalance(most_moves: u32) -> Self {
+        Self(Kind::Rebalance(most_moves))
+    }
+
+    /// The same change, but it fails with [`Error::WouldStop`] if a running resource would end up stopped that it neither stops nor
+    /// removes itself. This costs as much as a preview.
+    pub fn unless_others_stop(self) -> Self {
+        Self(Kind::UnlessOthersStop(Box::new(self)))
     }
 
     /// Removes a constraint, a node that is off, or a resource. A resource stops first, in order. The controller refuses to
@@ -106,7 +129,7 @@ impl Change {
     }
 
     pub(super) fn has_steps(&self) -> bool {
-        matches!(self.0, Kind::Steps(_))
+        matches!(self.0, Kind::Steps(_) | Kind::UnlessOthersStop(_))
     }
 
     /// Moves all resources away from a node, or ends that.
@@ -204,6 +227,15 @@ impl Change {
     }
 }
 
+/// The change that carries out a rebalance.
+#[doc(hidden)]
+#[must_use]
+pub fn rebalance_change(plan: &Rebalance) -> control::Change {
+    let value = (!plan.moves.is_empty()).then(|| plan.to_attribute());
+    let change = NodeChange::Attribute { name: REBALANCE.to_owned(), value, lifetime: Lifetime::Reboot };
+    control::Change::Node { node: plan.holder.clone(), change }
+}
+
 impl Controller {
     /// Makes a change. Its jobs follow.
     ///
@@ -227,9 +259,16 @@ impl Controller {
 
 impl State {
     pub(super) fn apply(&mut self, change: Change) -> Result<(), Error> {
-        let Kind::Steps(steps) = change.0 else { return self.ask(self.ask_for(change)?) };
+        let (steps, is_guarded) = match change.0 {
+            Kind::Steps(steps) => (steps, false),
+            Kind::UnlessOthersStop(change) => (vec![*change], true),
+            _ => return self.ask(self.ask_for(change)?),
+        };
         let mut changed = self.clone();
         steps.into_iter().try_for_each(|step| changed.apply(step))?;
+        if is_guarded {
+            self.check_nothing_stops(&changed)?;
+        }
         *self = changed;
         Ok(())
     }
@@ -247,12 +286,25 @@ impl State {
                 self.check_not_leaving(|id| primitives.have(id))?;
                 self.replacement(&cib)?
             }
+            Kind::Add(parts) => {
+                let resources = self.core.document().cib().resources().into_iter().flat_map(ElementRef::descendants);
+                return match resources.filter_map(ElementRef::id).find(|id| parts.has_primitive(id)) {
+                    Some(id) => Err(Error::Refused(format!("'{id}' exists already"))),
+                    None => self.ask_for(Change(Kind::Update(parts))),
+                };
+            }
+            Kind::Rebalance(most) => {
+                let plan = Rebalance::plan(self.core.document().cib(), &self.core.engine_settings(), most as usize);
+                return Ok(Ask::Change(rebalance_change(&plan.map_err(Error::refused)?)));
+            }
             Kind::Refresh(resource) => return Ok(Ask::Refresh { resource, node: None }),
             Kind::Command(
                 change @ (control::Change::Node { .. } | control::Change::Resource { .. } | control::Change::Ticket { .. }),
             ) => change,
             // Only a deserializer can make these.
-            Kind::Command(_) | Kind::Steps(_) => return Err(Error::refused("this is not a change that the controller has made")),
+            Kind::Command(_) | Kind::Steps(_) | Kind::UnlessOthersStop(_) => {
+                return Err(Error::refused("this is not a change that the controller has made"));
+            }
         };
         match &change {
             control::Change::Node { change: NodeChange::Attribute { name, value, .. }, .. } => {

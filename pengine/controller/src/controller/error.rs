@@ -29,7 +29,9 @@ pub enum Error {
     #[error("{0} is closed: it has a result already, has timed out, or its node is gone")]
     ClosedJob(JobId),
     /// The outcome doesn't fit the job, which stays open.
-    #[error("this outcome doesn't fit {0}: a monitor finds Running, Promoted or Stopped, and other work is Done")]
+    #[error(
+        "this outcome doesn't fit {0}: a monitor finds Running, Promoted or Stopped, only a migration can be Refused, and other work is Done"
+    )]
     WrongOutcome(JobId),
     /// The change would give the configuration an error.
     #[error(transparent)]
@@ -37,6 +39,9 @@ pub enum Error {
     /// The change can't be made now, for this reason.
     #[error("{0}")]
     Refused(String),
+    /// These resources would stop, and the change was to be made [unless others stop](super::Change::unless_others_stop).
+    #[error("nothing was changed, because {} would stop", .0.join(", "))]
+    WouldStop(Vec<String>),
     /// The bytes are no saved controller, or they are damaged.
     #[error("this data is not a saved controller, or is damaged; create a new controller from the configuration")]
     Damaged,
@@ -73,7 +78,7 @@ impl Error {
                 ErrorKind::NotFound
             }
             Self::Config(_) | Self::WrongOutcome(_) => ErrorKind::Invalid,
-            Self::Offline(_) | Self::ClosedJob(_) | Self::Refused(_) => ErrorKind::Conflict,
+            Self::Offline(_) | Self::ClosedJob(_) | Self::Refused(_) | Self::WouldStop(_) => ErrorKind::Conflict,
             Self::Damaged | Self::OtherVersion => ErrorKind::Unreadable,
         }
     }

@@ -124,6 +124,9 @@ pub enum Outcome {
     Unavailable(String),
     /// You have ended the job after its timeout.
     TimedOut,
+    /// A [`Work::MigrateTo`] was refused for this reason. The resource still runs on its source, and nothing of it is on the target. It
+    /// is not restarted. The controller tries at most two other targets, and then leaves it where it is until a cleanup.
+    Refused(String),
 }
 
 impl Outcome {
@@ -145,7 +148,8 @@ impl Outcome {
             Self::Failed(reason) => (CallEnd::Exited, 1, reason),
             Self::Unavailable(reason) => (CallEnd::Exited, 5, reason),
             Self::TimedOut => (CallEnd::TimedOut, 1, "it has timed out".to_owned()),
-            Self::Done | Self::Running | Self::Promoted | Self::Stopped => return None,
+            Self::Refused(reason) if matches!(work, Work::MigrateTo { .. }) => (CallEnd::Exited, CallResult::REFUSED, reason),
+            Self::Done | Self::Running | Self::Promoted | Self::Stopped | Self::Refused(_) => return None,
         };
         Some(result(end, exit_status, &reason.replace(is_unprintable, " ")))
     }

@@ -27,7 +27,7 @@ use serde::{Deserialize, Serialize};
 use crate::core::{CallResult, Core, CoreInput, CoreOutput, Settings, StateChange};
 use crate::worker::{Host, WorkerEffect};
 
-pub use change::Change;
+pub use change::{Change, rebalance_change};
 pub use clients::Message;
 pub use error::{Error, ErrorKind};
 pub use event::Event;
@@ -36,7 +36,7 @@ pub use notice::Notice;
 pub use preview::{Overcommitment, Preview};
 pub use problem::{Problem, ProblemKind};
 pub use routing::{Input, Output};
-pub use status::{Capacity, Instance, NodeStatus, ResourceStatus, Status};
+pub use status::{Capacity, Instance, Migration, NodeStatus, ResourceStatus, Status};
 pub use time::Time;
 
 use clients::Clients;

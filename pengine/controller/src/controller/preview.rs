@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::transition::Work;
+use pengine::wanted::ConfigurationView;
 use serde::{Deserialize, Serialize};
 
 use super::clients::own_call;
-use super::{Change, Controller, Error, Status};
-use crate::core::{Rehearsal, base_name};
+use super::{Change, Controller, Error, State, Status};
+use crate::core::{Core, Rehearsal, base_name};
 
 /// What a change leads to if all its jobs succeed, and nothing else happens. Promotion scores stay as they are.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,9 +18,12 @@ pub struct Preview {
     pub work: Vec<Work>,
     /// The state after that.
     pub status: Status,
-    /// The nodes that get more than their capacities meanwhile. As in Pacemaker, resources that swap their nodes by live migration
-    /// don't wait for each other. Move one of them to a third node first, or stop it.
+    /// The nodes that get more than their capacities meanwhile, because of [`Self::swapping`].
     pub overcommitted: Vec<Overcommitment>,
+    /// The resources that swap their nodes by live migration without waiting for each other, because no third node has room. Meanwhile
+    /// a node may be overcommitted, or have resources that must stay apart. To avoid that, stop one of them first.
+    #[serde(default)]
+    pub swapping: Vec<String>,
 }
 
 /// A node that has too little of a capacity for a while.
@@ -54,9 +58,31 @@ impl Controller {
             let mut rehearsal = Rehearsal::for_embedder(origin, origin);
             rehearsal.call(call).map(|()| rehearsal)
         };
-        let Rehearsal { core, work, .. } = rehearsal.map_err(Error::of)?;
+        let Rehearsal { core, work, swapping, .. } = rehearsal.map_err(Error::of)?;
         let status = Status::of(&core);
-        Ok(Preview { overcommitted: overcommitted(&work, &status), status, work })
+        Ok(Preview { overcommitted: overcommitted(&work, &status), swapping: swapping.into_iter().collect(), status, work })
+    }
+}
+
+impl State {
+    /// Fails if a changed copy ends without a resource that runs now and would go on running, unless that is removed or told to stop.
+    pub(super) fn check_nothing_stops(&self, changed: &Self) -> Result<(), Error> {
+        let end_of = |state: &Self| {
+            let mut rehearsal = Rehearsal::for_embedder(&state.core, &self.core);
+            rehearsal.settle().map(|()| rehearsal.core).map_err(Error::of)
+        };
+        let running = |core: &Core| {
+            let resources = Status::of(core).resources.into_iter();
+            BTreeSet::from_iter(resources.filter(|resource| !resource.instances.is_empty()).map(|resource| resource.name))
+        };
+        let end = end_of(changed)?;
+        let view = ConfigurationView::of(end.document().cib(), &end.engine_settings());
+        let mut stopped = &running(&self.core) - &running(&end);
+        stopped.retain(|name| view.primitives().contains_key(name) && !view.is_told_to_stop(name));
+        if !stopped.is_empty() {
+            stopped = &stopped & &running(&end_of(self)?);
+        }
+        if stopped.is_empty() { Ok(()) } else { Err(Error::WouldStop(stopped.into_iter().collect())) }
     }
 }
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use pengine::NodeState;
 use pengine::config::CALLER_DEVICE;
 use pengine::report::document::{ClusterStatus, Role};
+use pengine::{Load, NodeState};
 use serde::{Deserialize, Serialize};
 
 use super::{Controller, Problem};
@@ -54,6 +54,19 @@ pub struct ResourceStatus {
     pub fail_counts: BTreeMap<String, u32>,
     /// How much each instance needs, by the names of the capacities.
     pub needs: BTreeMap<String, u64>,
+    /// Its live migration, from the beginning until the source is cleaned up.
+    #[serde(default)]
+    pub migration: Option<Migration>,
+}
+
+/// A live migration that is under way.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Migration {
+    /// The node that the resource leaves.
+    pub source: String,
+    /// The node that it goes to.
+    pub target: String,
 }
 
 /// A resource on a node. On a lost node, this is its last known state.
@@ -70,7 +83,7 @@ pub struct Instance {
     pub unknown: bool,
 }
 
-/// How much of something a node has, and how much the resources need that are active there.
+/// How much of something a node has, and how much the resources need that run or start there. One that migrates counts on both nodes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 #[allow(missing_docs)]
@@ -125,8 +138,8 @@ impl Status {
                 (false, true) => NodeState::Lost,
                 (false, false) => NodeState::Off,
             };
-            let totals = reading.utilization.capacities.get(&node.name).into_iter().flatten();
-            let capacities = totals.map(|(name, &total)| (name.clone(), Capacity { total, used: 0 })).collect();
+            let loads = reading.utilization.loads.get(&node.name).into_iter().flatten();
+            let capacities = loads.map(|(name, &Load { total, used })| (name.clone(), Capacity { total, used })).collect();
             NodeStatus { name: node.name, state, standby: node.standby, maintenance: node.maintenance, capacities }
         };
         let mut resources: BTreeMap<&str, Vec<Instance>> = BTreeMap::new();
@@ -140,28 +153,22 @@ impl Status {
         let resource = |(name, mut instances): (&str, Vec<Instance>)| {
             instances.sort_by(|first, second| first.node.cmp(&second.node));
             let needs = reading.utilization.needs.get(name).cloned().unwrap_or_default();
-            ResourceStatus { name: name.to_owned(), instances, fail_counts: fail_counts.remove(name).unwrap_or_default(), needs }
+            let migration = reading.utilization.migrations.iter().find(|migration| migration.resource == name);
+            let migration = migration.map(|migration| Migration { source: migration.from.clone(), target: migration.to.clone() });
+            ResourceStatus {
+                name: name.to_owned(),
+                instances,
+                migration,
+                fail_counts: fail_counts.remove(name).unwrap_or_default(),
+                needs,
+            }
         };
         let resources: Vec<ResourceStatus> = resources.into_iter().map(resource).collect();
-        let mut nodes: Vec<NodeStatus> = status.nodes.into_iter().map(node).collect();
-        nodes.iter_mut().for_each(|node| node.count_use(&resources));
+        let nodes: Vec<NodeStatus> = status.nodes.into_iter().map(node).collect();
         let down = verdict.down();
         let problem = |issue| Problem::of(issue, &down);
         let (problems, notes) = (verdict.problems().map(problem).collect(), verdict.notes().map(problem).collect());
         Self { quorum: status.have_quorum, nodes, resources, problems, notes }
-    }
-}
-
-impl NodeStatus {
-    fn count_use(&mut self, resources: &[ResourceStatus]) {
-        for (name, capacity) in &mut self.capacities {
-            let places =
-                resources.iter().flat_map(|resource| resource.instances.iter().map(move |instance| (resource, instance)));
-            capacity.used = places
-                .filter(|(_, instance)| instance.node == self.name)
-                .filter_map(|(resource, _)| resource.needs.get(name))
-                .sum();
-        }
     }
 }
 

@@ -40,6 +40,8 @@ pub(crate) struct Rehearsal<'o> {
     pub(crate) core: Core,
     /// What it has commanded, without monitors.
     pub(crate) work: Vec<Work>,
+    /// The primitives that have swapped their nodes without waiting for each other.
+    pub(crate) swapping: BTreeSet<String>,
     /// What the probes have looked for, and whether they found it running.
     pub(super) probed: BTreeMap<Place, bool>,
     /// The primitives whose recurring monitors it has started.
@@ -107,6 +109,7 @@ impl<'o> Rehearsal<'o> {
         let mut rehearsal = Self {
             core: core.clone().without_inputs(),
             work: Vec::new(),
+            swapping: BTreeSet::new(),
             probed: BTreeMap::new(),
             monitored: BTreeSet::new(),
             origin: &origin.context,
@@ -253,6 +256,7 @@ impl<'o> Rehearsal<'o> {
 
     fn follow(&mut self, outputs: Vec<CoreOutput>) {
         self.stopped_first.extend(self.core.leaving_primitives().cloned());
+        self.swapping.extend(self.core.executor.swapping().iter().cloned());
         let mut inputs = Vec::new();
         for output in outputs {
             match output {

@@ -162,7 +162,12 @@ pub fn outcome_text(forecast: &Forecast, after: &ClusterStatus) -> String {
         return "No start, stop or move was expected; 'pengine status' shows the present state.".to_owned();
     }
     let mut outcome = outcome_of(forecast);
-    let missed: Vec<&Step> = forecast.summary.iter().filter(|step| !has_come_true(step, after)).collect();
+    let is_detour = |step: &Step| {
+        let goes_on =
+            |next: &Step| next.resource == step.resource && next.target.is_some() && step.target.as_ref() == Some(&next.node);
+        step.target.is_some() && forecast.summary.iter().skip_while(|&other| other != step).any(goes_on)
+    };
+    let missed: Vec<&Step> = forecast.summary.iter().filter(|step| !is_detour(step) && !has_come_true(step, after)).collect();
     if missed.is_empty() {
         return own_text(forecast, outcome, Tense::Present);
     }

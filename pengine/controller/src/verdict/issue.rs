@@ -207,6 +207,16 @@ pub enum IssueKind {
         resource: String,
         node: String,
     },
+    /// Its live migrations to these nodes were refused.
+    RefusedMigration {
+        resource: String,
+        targets: Vec<String>,
+    },
+    /// A move to this node has no effect.
+    Unmoved {
+        resource: String,
+        node: String,
+    },
     /// A daemon of another version has reported it in its own words.
     Reported(Problem),
 }
@@ -304,6 +314,8 @@ impl Issue {
             | Kind::MayNeedRepair { resource, .. }
             | Kind::PassedOver { resource, .. }
             | Kind::FailedPromotion { resource, .. }
+            | Kind::RefusedMigration { resource, .. }
+            | Kind::Unmoved { resource, .. }
             | Kind::MissingTicket { resource } => resource,
             Kind::LeftoverMove(found) => found.resource().unwrap_or_default(),
             Kind::UncleanNode { node, .. }

@@ -44,8 +44,17 @@ impl Verdict {
         let (status, misses_device, unconnected) =
             (&reading.status, snapshot.misses_fence_device(), &snapshot.unconnected_remotes());
         let (stops_all, has_fencing) = (snapshot.stops_all_resources(), snapshot.is_fencing_enabled());
-        let Assessment { mut shortfalls, duplicates, passed_over, without_ticket, ignores_quorum, starting, .. } =
-            Assessment::of_snapshot(snapshot, circumstances);
+        let Assessment {
+            mut shortfalls,
+            duplicates,
+            passed_over,
+            refused,
+            unmoved,
+            without_ticket,
+            ignores_quorum,
+            starting,
+            ..
+        } = Assessment::of_snapshot(snapshot, circumstances);
 
         absent_remotes::name_maintenance(status, &mut shortfalls);
         let mut issues = failures::issues(cib, status);
@@ -69,6 +78,13 @@ impl Verdict {
             Issue::problem(IssueKind::PassedOver { resource, nodes: nodes.into_iter().collect() }, remedy)
         }));
         issues.extend(failures::unlisted_promotions(cib, settings, &issues).filter(|_| circumstances.is_careful));
+        for (resource, targets) in refused {
+            let remedy = Remedy::cleanup(&resource);
+            issues.push(Issue::problem(IssueKind::RefusedMigration { resource, targets: targets.into_iter().collect() }, remedy));
+        }
+        for (resource, node) in unmoved {
+            issues.push(Issue::problem(IssueKind::Unmoved { resource: resource.clone(), node }, Remedy::Explain { resource }));
+        }
         issues.extend(bans::leftovers(cib, settings));
         issues.extend(replicas::outdated(status));
         issues.extend(replicas::may_need_repair(cib, settings, &issues));
@@ -96,7 +112,9 @@ fn explain(cib: &Cib, settings: &Settings, issues: &mut [Issue]) -> BTreeSet<Str
     fn subject(issue: &Issue) -> Option<Subject<'_>> {
         match &issue.what {
             IssueKind::UncleanNode { node, .. } | IssueKind::DueFencing { node } => Some(Subject::Node(node)),
-            IssueKind::Unmet(Shortfall { resource, hindrance: Hindrance::NoNode, .. }) => Some(Subject::Resource(resource)),
+            IssueKind::Unmet(Shortfall { resource, hindrance: Hindrance::NoNode | Hindrance::Ordering, .. }) => {
+                Some(Subject::Resource(resource))
+            }
             _ => None,
         }
     }

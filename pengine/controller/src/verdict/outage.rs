@@ -8,7 +8,7 @@ use pengine::report::document::{self, NodeType, Role};
 use pengine::wanted::{Hindrance, Shortfall, Wanted};
 use pengine_control::{ClusterStatus, ProblemKind, ResourceStatus};
 
-use super::{Issue, IssueKind, Verdict};
+use super::{Aftermath, Issue, IssueKind, Verdict};
 
 /// The primitives that should run, and have failed wherever they are active.
 pub(super) fn failing(status: &document::ClusterStatus) -> BTreeSet<String> {
@@ -55,6 +55,10 @@ impl Verdict {
                 _ => None,
             };
         }
+        let unpromoted =
+            self.problems().filter(|issue| matches!(issue.what, IssueKind::Failed { aftermath: Aftermath::NotPromoted, .. }));
+        let unpromoted = unpromoted.map(|issue| base_name(issue.subject())).filter(|name| placed.contains(name));
+        kinds.extend(unpromoted.map(|name| (name, EffectKind::NoPrimary)));
         kinds.extend(self.not_working().into_iter().map(|name| (name, EffectKind::Down)));
         kinds.extend(on_lost_nodes(status));
         let lacks_quorum = self.issues.iter().any(|issue| issue.what == IssueKind::NoQuorum { is_ignored: false });

@@ -76,6 +76,12 @@ impl Verdict {
         if let Some(resources) = subjects(|what| matches!(what, IssueKind::OutdatedReplicas { .. })) {
             return Some(with_verb(&resources, "has no replica that could take over.", "have no replicas that could take over."));
         }
+        let awaits = |what: &IssueKind| {
+            matches!(what, IssueKind::Unmet(Shortfall { wanted: Wanted::Start(_), hindrance: Hindrance::Awaits(_), .. }))
+        };
+        if let Some(resources) = subjects(awaits) {
+            return Some(with_verb(&resources, "waits for a resource that doesn't run.", "wait for resources that don't run."));
+        }
         let of_resources = self.notes().flat_map(|note| match &note.what {
             IssueKind::Unmanaged { resources, in_maintenance: true } => &resources[..],
             IssueKind::NodeMaintenance { node } => std::slice::from_ref(node),
@@ -149,6 +155,12 @@ impl fmt::Display for IssueKind {
             Self::LeftoverMove(found) => {
                 let clear = pengine_command(&["resource", "clear", found.resource().unwrap_or_default()]);
                 format!("{} is still in force; '{clear}' removes its constraint", found.name())
+            }
+            Self::RefusedMigration { resource, targets } => {
+                format!("the live migration of {resource} to {} was refused, so it still runs on its source", list(targets))
+            }
+            Self::Unmoved { resource, node } => {
+                format!("{resource} was told to move to {node}, but stays where it is: it has no room there, or a mandatory constraint or an infinite stickiness prevents it")
             }
             Self::FailedPromotion { resource, node } => {
                 format!("a promotion of {resource} has failed on {node}, so there can be no switchover to that node until a cleanup")

@@ -2,6 +2,7 @@
 
 #[cfg(feature = "check")]
 pub mod agent_records;
+mod attribute_sources;
 pub mod audit;
 pub mod blocked;
 pub mod careful;

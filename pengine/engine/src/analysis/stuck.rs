@@ -4,21 +4,32 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::careful::is_of_pengined;
 use crate::model::{ActionId, ActionKey, Task};
+use crate::plan::selection::progress::Progress;
 use crate::schedule::Schedule;
 
 /// Each action that will never run, with the action that keeps it from running.
 pub(crate) type Stuck = FxHashMap<ActionId, ActionId>;
 
 impl Schedule<'_> {
-    /// The actions that wait for one that the transition doesn't have.
+    /// The actions that wait for one that the transition doesn't have, or for a loop.
     pub(crate) fn stuck_actions(&self) -> Stuck {
+        let mut stuck = self.behind_absent_actions();
+        let open = Progress::of(&self.selection, |first| self.is_in_transition(first)).into_unreachable();
+        for &then in &open {
+            let first = self.selection.triggers(then).find(|first| open.contains(first));
+            stuck.extend(first.filter(|_| !stuck.contains_key(&then)).map(|first| (then, first)));
+        }
+        stuck
+    }
+
+    fn behind_absent_actions(&self) -> Stuck {
         self.waiting_for(self.selection.absent().into_iter().collect())
     }
 
     /// The same, with the actions that a controller of ours leaves out because of them.
     pub(crate) fn stuck_or_futile_actions(&self) -> Stuck {
         let stuck = self.stuck_actions();
-        let futile = self.futile_restarts(&stuck);
+        let futile = self.futile_restarts(&self.behind_absent_actions());
         let mut all = self.waiting_for(futile.keys().copied().collect());
         all.extend(futile.into_iter().chain(stuck));
         all
@@ -31,7 +42,10 @@ impl Schedule<'_> {
 
     /// The numbers of the stops that would take a healthy resource down for a restart that can't be completed.
     pub(crate) fn futile_stops(&self) -> Vec<u32> {
-        self.futile_restarts(&self.stuck_actions()).keys().filter_map(|stop| u32::try_from(stop.index() + 1).ok()).collect()
+        self.futile_restarts(&self.behind_absent_actions())
+            .keys()
+            .filter_map(|stop| u32::try_from(stop.index() + 1).ok())
+            .collect()
     }
 
     /// These stops, each with its start.
@@ -77,4 +91,12 @@ impl Schedule<'_> {
         }
         found
     }
+}
+
+/// The actions of the loop that an action is in, or waits for.
+pub(crate) fn loop_before(stuck: &Stuck, action: ActionId) -> Option<Vec<ActionId>> {
+    let way = |from| std::iter::successors(Some(from), |action| stuck.get(action).copied());
+    let mut seen = FxHashSet::default();
+    let first = way(action).find(|&action| !seen.insert(action))?;
+    Some(way(first).skip(1).take_while(|&action| action != first).chain([first]).collect())
 }

@@ -1,7 +1,8 @@
 //! The capacities of nodes and the needs of resources, as the scheduler reads them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use super::careful::Relocation;
 use crate::cib::NameValues;
 use crate::model::amount;
 use crate::schedule::Snapshot;
@@ -10,8 +11,19 @@ use crate::schedule::Snapshot;
 #[derive(Debug, Clone, Default)]
 #[doc(hidden)]
 pub struct Utilization {
-    pub capacities: BTreeMap<String, BTreeMap<String, u64>>,
+    pub loads: BTreeMap<String, BTreeMap<String, Load>>,
     pub needs: BTreeMap<String, BTreeMap<String, u64>>,
+    /// The live migrations that are under way.
+    pub migrations: Vec<Relocation>,
+}
+
+/// How much of a capacity a node has, and how much of that is in use. A resource that migrates counts on both of its nodes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
+#[doc(hidden)]
+pub struct Load {
+    pub total: u64,
+    pub used: u64,
 }
 
 impl Snapshot<'_> {
@@ -19,15 +31,32 @@ impl Snapshot<'_> {
     #[doc(hidden)]
     #[must_use]
     pub fn utilization(&self) -> Utilization {
-        let amounts = |name: &str, values: &NameValues| {
-            let read = values.iter().map(|(name, value)| (name.to_string(), u64::try_from(amount(value)).unwrap_or(0)));
-            values.iter().next().map(|_| (name.to_owned(), read.collect()))
-        };
-        let cluster = &self.run.cluster;
-        let primitives = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive());
-        Utilization {
-            capacities: cluster.nodes.iter().filter_map(|(_, node)| amounts(&node.name, &node.utilization)).collect(),
-            needs: primitives.filter_map(|(_, resource)| amounts(&resource.xml_id, &resource.utilization)).collect(),
+        let (cluster, mut found) = (&self.run.cluster, Utilization::default());
+        for (_, node) in cluster.nodes.iter().filter(|(_, node)| !node.utilization.is_empty()) {
+            found.loads.insert(
+                node.name.clone(),
+                amounts(&node.utilization).map(|(name, total)| (name, Load { total, used: 0 })).collect(),
+            );
         }
+        for (id, resource) in cluster.resources.iter().filter(|(_, resource)| resource.is_primitive()) {
+            let target = cluster.migration_target(id);
+            let nodes = BTreeSet::from_iter(resource.active_on.iter().chain(&resource.dangling_sources).copied().chain(target));
+            if let Some((from, to)) = nodes.iter().copied().find(|&node| Some(node) != target).zip(target) {
+                let [from, to] = [from, to].map(|node| cluster[node].name.clone());
+                found.migrations.push(Relocation { resource: resource.xml_id.clone(), from, to });
+            }
+            for (name, need) in amounts(&resource.utilization) {
+                for &node in &nodes {
+                    let load = found.loads.get_mut(&cluster[node].name).and_then(|loads| loads.get_mut(&name));
+                    load.into_iter().for_each(|load| load.used += need);
+                }
+                found.needs.entry(resource.xml_id.clone()).or_default().insert(name, need);
+            }
+        }
+        found
     }
+}
+
+fn amounts(values: &NameValues) -> impl Iterator<Item = (String, u64)> {
+    values.iter().map(|(name, value)| (name.to_string(), u64::try_from(amount(value)).unwrap_or(0)))
 }

@@ -8,7 +8,7 @@ use super::edit::Edit;
 use super::error::{MistakeKind, is_error_in_program};
 use super::part::{Part, Values, time};
 use super::{
-    Colocation, Config, ConfigError, Constraint, Fencing, Location, NoQuorum, Node, Order, Resource, Set, Step, Strategy, Subject,
+    Colocation, Config, ConfigError, Constraint, Fencing, Location, NoQuorum, Node, Order, Resource, Step, Strategy, Subject,
 };
 use crate::analysis::check::{Finding, changed_parts, new_findings};
 use crate::cib::{Cib, EditableCib, Score, xml_id};
@@ -84,9 +84,9 @@ impl ConfigBuilder {
         self.constraint(Colocation::new(dependent, primary, score))
     }
 
-    /// No two of these resources run on the same node. If there are too few nodes, the last ones stay stopped.
+    /// Adds a [`Colocation::apart`].
     pub fn apart(self, resources: impl IntoIterator<Item = impl ToString>) -> Self {
-        self.constraint(Colocation::sets([Set::new(resources)], Score::NEVER))
+        self.constraint(Colocation::apart(resources))
     }
 
     /// Adds an [`Order::new`].
@@ -139,6 +139,12 @@ impl ConfigBuilder {
     /// The same for the live migrations from or to each node.
     pub fn max_migrations(self, migrations: u32) -> Self {
         self.option("migration-limit", migrations)
+    }
+
+    /// Whether healthy resources may be moved if another one would otherwise stay down. The controller moves as few as it can, and
+    /// prefers those that migrate. The default is false.
+    pub fn make_room(self, may_move: bool) -> Self {
+        self.option(crate::analysis::careful::MAKE_ROOM, may_move)
     }
 
     /// Sets any of Pacemaker's cluster options.

@@ -47,6 +47,12 @@ impl Location {
 pub struct Colocation(Part);
 
 impl Colocation {
+    /// No two of these resources run on the same node. If there are too few nodes, the last ones stay stopped. Give it an
+    /// [id](Self::id) if you want to remove it later.
+    pub fn apart(resources: impl IntoIterator<Item = impl ToString>) -> Self {
+        Self::sets([Set::new(resources)], Score::NEVER)
+    }
+
     /// The cluster places `primary` first, and `dependent` follows. With [`Score::MUST`], `dependent` runs nowhere else.
     pub fn new(dependent: impl Into<Subject>, primary: impl Into<Subject>, score: impl Into<Score>) -> Self {
         let (dependent, primary) = (dependent.into(), primary.into());

@@ -53,7 +53,7 @@ pub use resource::{Monitor, OnFail, Operation, Promotion, Resource};
 pub use rule::{Attribute, Rule, attribute};
 pub use state::ClusterState;
 pub use subject::{Step, Subject, demote, promote, promoted, start, stop, unpromoted};
-pub use view::{NodeView, ResourceView};
+pub use view::{ConstraintView, NodeView, ResourceView};
 
 /// Why a node that is not known to be off can't be removed.
 #[doc(hidden)]

@@ -12,7 +12,16 @@ pub struct ResourceView<'c>(ElementRef<'c>);
 #[derive(Debug, Clone, Copy)]
 pub struct NodeView<'c>(ElementRef<'c>);
 
+/// A constraint of a [`Config`].
+#[derive(Debug, Clone, Copy)]
+pub struct ConstraintView<'c>(ElementRef<'c>);
+
 impl Config {
+    /// All constraints, also those of moves and bans.
+    pub fn constraints(&self) -> impl Iterator<Item = ConstraintView<'_>> {
+        self.cib.section("constraints").into_iter().flat_map(ElementRef::children).map(ConstraintView)
+    }
+
     /// All single resources, also those in groups and clones.
     pub fn resources(&self) -> impl Iterator<Item = ResourceView<'_>> {
         self.all_resources().filter(|resource| resource.0.name() == "primitive")
@@ -70,6 +79,19 @@ impl<'c> ResourceView<'c> {
     #[must_use]
     pub fn meta(self, name: &str) -> Option<&'c str> {
         ConfiguredResource::of(self.0).value("meta_attributes", name)
+    }
+}
+
+impl<'c> ConstraintView<'c> {
+    /// Its id, by which it can be removed.
+    #[must_use]
+    pub fn id(self) -> &'c str {
+        self.0.id().unwrap_or_default()
+    }
+
+    /// The resources that it names.
+    pub fn resources(self) -> impl Iterator<Item = &'c str> {
+        crate::cib::names_in(self.0)
     }
 }
 

@@ -22,9 +22,40 @@ pub struct Precautions {
     pub absent_remotes: BTreeSet<String>,
     /// A failed stop that has expired is repeated, and not forgotten.
     pub repeats_failed_stops: bool,
+    /// The nodes that were chosen for some resources, by their ids.
+    pub pins: BTreeMap<String, Pin>,
+    /// The primitives that are left alone, because a live migration was refused.
+    pub unmovable: BTreeSet<String>,
 }
 
-/// Why a precaution bans a clone from a node.
+/// Bans a resource from all nodes but some.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Pin {
+    /// The nodes that are left. Only a clone has several.
+    pub nodes: Vec<String>,
+    pub reason: PinReason,
+}
+
+/// Why a precaution has chosen the node of a resource.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum PinReason {
+    /// Its live migration there has begun.
+    Migrating,
+    /// It runs there, and need not make way.
+    Stays,
+    /// It leaves room for the others there.
+    Fits,
+    /// It makes way for this resource.
+    MakesRoom(String),
+    /// It fits nowhere.
+    NoRoom,
+    /// It waits there for room on this node.
+    Detour(String),
+    /// Somebody has asked to even out the load.
+    Rebalance,
+}
+
+/// Why a precaution bans a resource from a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum BanReason {
     /// Its instance there is blocked by a failed stop.
@@ -35,6 +66,12 @@ pub enum BanReason {
     HeldPrimary,
     /// The remote node was fenced or has shut down, and is not connected again yet.
     AbsentRemote,
+    /// It has a [`Pin`].
+    Pinned,
+    /// A resource that it must stay apart from is migrating there.
+    ArrivingPartner,
+    /// Its live migration there was refused.
+    RefusedMigration,
 }
 
 /// A primary that stays, and the resource that holds it.
@@ -58,14 +95,20 @@ pub struct Hold {
 }
 
 impl Precautions {
-    /// Whether a hold unmanages a resource on all nodes.
+    /// Whether they unmanage a resource on all nodes.
     pub fn unmanage(&self, resource: &str) -> bool {
-        self.holds.iter().any(|hold| hold.left_alone.contains(resource) && !hold.cloned.contains(resource))
+        self.unmovable.contains(resource)
+            || self.holds.iter().any(|hold| hold.left_alone.contains(resource) && !hold.cloned.contains(resource))
     }
 
     /// Whether a hold unmanages the instance of a cloned resource on a node.
     pub fn unmanage_on(&self, resource: &str, node: &str) -> bool {
         self.holds.iter().any(|hold| hold.node == node && hold.cloned.contains(resource))
+    }
+
+    /// Whether a primitive is held to the target of its live migration.
+    pub fn is_migrating(&self, primitive: &str) -> bool {
+        self.pins.get(primitive).is_some_and(|pin| pin.reason == PinReason::Migrating)
     }
 
     /// The same precautions with further bans.
@@ -90,12 +133,23 @@ impl BanReason {
             Self::FailedPromotion => "pengine:failed-promotion",
             Self::HeldPrimary => "pengine:held-primary",
             Self::AbsentRemote => "pengine:absent-remote",
+            Self::Pinned => "pengine:placement",
+            Self::ArrivingPartner => "pengine:arriving-partner",
+            Self::RefusedMigration => "pengine:refused-migration",
         }
     }
 
     /// The reason that has this label, or this id in an old input.
     pub fn of_id(id: &str) -> Option<Self> {
-        let all = [Self::FailedStop, Self::FailedPromotion, Self::HeldPrimary, Self::AbsentRemote];
+        let all = [
+            Self::FailedStop,
+            Self::FailedPromotion,
+            Self::HeldPrimary,
+            Self::AbsentRemote,
+            Self::Pinned,
+            Self::ArrivingPartner,
+            Self::RefusedMigration,
+        ];
         all.into_iter().find(|reason| reason.label() == id).or_else(|| Self::of_old_id(id))
     }
 

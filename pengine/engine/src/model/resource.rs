@@ -143,6 +143,8 @@ pub struct Pending {
     pub task: Task,
     /// The node that it runs on.
     pub node: NodeId,
+    /// The target, if it is a part of a live migration.
+    pub target: Option<NodeId>,
 }
 
 /// A shutdown lock: the resource waits for the node that it was on and starts nowhere else (PLACE-48).
@@ -271,6 +273,8 @@ pub struct Resource {
     pub pending: Option<Pending>,
     /// The live migration that isn't finished.
     pub partial_migration: Option<PartialMigration>,
+    /// The same after the plan has given it up.
+    pub aborted_migration: Option<PartialMigration>,
     /// The source nodes of migrations with an unclear result, newest first.
     pub dangling_sources: Vec<NodeId>,
     /// The shutdown lock, if it has one.
@@ -388,6 +392,7 @@ impl Resource {
             known_on: NodeSet::default(),
             pending: None,
             partial_migration: None,
+            aborted_migration: None,
             dangling_sources: Vec::new(),
             lock: None,
             exclusive_discovery: false,

@@ -1,13 +1,14 @@
 //! The state of a scheduler run, which all phases share.
 
 use std::ops::{Index, IndexMut};
+use std::sync::Arc;
 
 use crate::base::limits::UsedLimits;
 use crate::cib::{Cib, ElementRef, Score};
 use crate::model::{
     Action, ActionId, CapacityTrace, Cluster, CollectiveCounts, ColocatedUtilization, Colocation, ColocationId, Diagnostic,
-    HistoryNotes, KnownHistories, LoadTrace, Location, LocationId, Node, NodeId, OpElement, Plan, Precautions, Problem, Resource,
-    ResourceId, ScoreTrace, Settings,
+    HistoryNotes, KnownHistories, LoadTrace, Location, LocationId, Node, NodeId, OpElement, OwnScores, Plan, Precautions,
+    Problem, Resource, ResourceId, ScoreTrace, Settings,
 };
 
 /// The state of a scheduler run.
@@ -37,6 +38,8 @@ pub struct SchedulerState<'c> {
     pub load_trace: Option<LoadTrace>,
     /// The same for the capacities of nodes, if the placement strategy counts them.
     pub capacity_trace: Option<CapacityTrace>,
+    /// The scores before the assignment, if resources compete for nodes.
+    pub own_scores: Option<Arc<OwnScores>>,
     /// Results of reading the operation histories.
     pub history: HistoryNotes<'c>,
     /// What an earlier run has found out about the histories.
@@ -70,6 +73,7 @@ impl<'c> SchedulerState<'c> {
             score_trace: settings.keep_causes.then(ScoreTrace::default),
             load_trace: None,
             capacity_trace: None,
+            own_scores: None,
             history,
             known_histories: None,
             diagnostics: Vec::new(),

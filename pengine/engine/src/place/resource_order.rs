@@ -14,6 +14,12 @@ pub(super) fn sort_top(run: &mut PlacementState<'_>) {
         keyed.push((key(run, top, &nodes), top));
     }
     keyed.sort_by(|(a, _), (b, _)| b.cmp(a));
+    if !run.precautions.pins.is_empty() {
+        // A resource that migrates has taken its room on the target already.
+        keyed.sort_by_cached_key(|&(_, top)| {
+            !run.cluster.leaves(top).into_iter().any(|leaf| run.precautions.is_migrating(&run[leaf].id))
+        });
+    }
     let (precedences, tops) = keyed.into_iter().unzip();
     run.cluster.top = tops;
     if let Some(trace) = &mut run.capacity_trace {

@@ -63,7 +63,7 @@ fn begin_role_change(run: &mut SchedulerState<'_>, id: ResourceId) -> RoleChange
         change.need_stop = true;
         if !continues {
             change.migrates = false;
-            run[id].partial_migration = None;
+            run[id].aborted_migration = run[id].partial_migration.take();
             run[id].stop_unexpected = false;
         }
         return change;

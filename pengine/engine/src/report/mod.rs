@@ -25,6 +25,7 @@ mod nodes;
 pub(crate) mod outcome;
 pub(crate) mod page;
 mod paragraphs;
+mod placement;
 // Only the console needs it.
 #[doc(hidden)]
 pub mod passage;

@@ -47,6 +47,10 @@ impl Outcome {
         let [main, auxiliary] = [main, auxiliary].map(|effects| effect_sentences(effects, tense));
         let has_room = main.is_empty() || !has_outage && main.len() + auxiliary.len() <= FEW_SENTENCES;
         sentences.extend(main.into_iter().chain(auxiliary.into_iter().filter(|_| has_room)));
+        let swap =
+            "swap nodes. No third node can take one of them, so they share a node meanwhile, even if it is too small for that.";
+        sentences
+            .extend((tense == Tense::Future && !self.swapping.is_empty()).then(|| with_verb(&names(&self.swapping), swap, swap)));
         sentences
     }
 

@@ -99,7 +99,12 @@ impl<'c> Rehearsed<'c> {
         let acted_on: BTreeSet<&String> = forecast.summary.iter().filter_map(|step| step.resource.as_ref()).collect();
         outcome.effects.retain(|effect| effect.kind.is_outage() || effect.resources.iter().any(|id| acted_on.contains(id)));
         let present = self.new.verdict.outage(&self.new.status, &Groups::default());
-        Outcome { no_quorum: present.no_quorum, unfenced: present.unfenced, ..outcome }
+        Outcome {
+            no_quorum: present.no_quorum,
+            unfenced: present.unfenced,
+            swapping: self.rehearsal.swapping.iter().cloned().collect(),
+            ..outcome
+        }
     }
 
     fn is_new(&self, issue: &Issue) -> bool {

@@ -10,8 +10,8 @@ use pengine_control::Happening;
 
 use super::actions::cancel_unwanted_delayed;
 use super::failure_counts::clears_that_hide_failures;
-use super::independence::{BusyResource, independent_part};
-use super::migrations::{give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
+use super::independence::{BusyResource, independent_part, without_uncounted_room};
+use super::migrations::{end_rebalance, give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
 use super::notifications::note_owed_notifications;
 use super::shutdown::allow_shutdowns;
 use super::{Executor, removed_order};
@@ -43,6 +43,8 @@ struct Decision {
     next_check: Option<i64>,
     has_removed_resources: bool,
     has_unmanaged_resources: bool,
+    /// Another decision has to follow its transition.
+    is_provisional: bool,
     warnings: Vec<String>,
     /// Why nodes must be fenced, by name.
     fence_reasons: BTreeMap<String, String>,
@@ -62,6 +64,7 @@ impl Decision {
             next_check: schedule.next_check(),
             has_removed_resources: schedule.has_removed_resources(),
             has_unmanaged_resources: schedule.has_unmanaged_resources(),
+            is_provisional: schedule.is_provisional(),
             warnings: diagnostics.map(ToString::to_string).collect(),
             fence_reasons: fence_reasons.collect(),
         }
@@ -92,6 +95,7 @@ impl Executor {
         publish_warnings(context, decision.warnings);
         self.plan_next_check(context, decision.next_check.into_iter().chain(next_retry).min());
         cancel_unwanted_delayed(context, &whole);
+        end_rebalance(context, &whole);
         let targets = whole.steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
         allow_shutdowns(context, &self.transitions, &whole);
@@ -102,6 +106,7 @@ impl Executor {
         let busy = self.busy_resources(context);
         let busy_names: Vec<&str> = busy.iter().map(|busy| busy.resource).collect();
         let beside_agents = if is_urgent { None } else { probes_beside_agents(&whole, &returned, &busy_names) };
+        let whole = without_uncounted_room(whole, context.document.cib(), context.commands.operations());
         let mut plan = independent_part(whole, context.document.cib(), &busy);
         let on_returned =
             plan.steps.iter().filter(|step| step.is_probe() && step.node().is_some_and(|node| returned.contains(node)));
@@ -126,6 +131,9 @@ impl Executor {
         }
         if has_only_probes {
             self.timer.request(context.now, 0, "the probes that had to run first have finished");
+        }
+        if decision.is_provisional {
+            self.timer.request(context.now, 0, "the live migrations that had to come first have ended");
         }
         let number = self.transitions.count() + 1;
         keep_input(context, number, changed.as_ref(), &probing);

@@ -1,7 +1,8 @@
 //! Finds the part of a plan that can start while agents are still running.
 //!
 //! A decision that is made while a resource starts can't know how that ends. So it leaves out this resource, and everything
-//! that the configuration connects to it, directly or through others. The rest of the plan doesn't wait.
+//! that the configuration connects to it, directly or through others. The rest of the plan doesn't wait, unless it needs the
+//! room that such a resource is to give up (NODE-68).
 
 use std::collections::BTreeSet;
 
@@ -9,6 +10,8 @@ use pengine::careful::{AgentInput, Plan, PlanStep, Verb};
 use pengine::cib::{ElementRef, TieGraph, TieKind, resources_share_capacity};
 use pengine::record::{configured_remotes, guest_of, is_made_for};
 use pengine::{Cib, base_name};
+
+use crate::core::Operation;
 
 /// A resource that an agent is working on, with its node.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,7 +47,7 @@ pub fn independent_part(plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>
     let busy_nodes: BTreeSet<&str> = busy.iter().map(|busy| busy.node).collect();
     let owners = Owners::of(cib);
     let busy_ids = busy.iter().map(|busy| owners.id_for(base_name(busy.resource)));
-    let connected = (!resources_share_capacity(cib)).then(|| TieGraph::of(cib.root(), TieKind::affects_plans).reach(busy_ids));
+    let connected = TieGraph::of(cib.root(), TieKind::affects_plans).reach(busy_ids);
     // A connection has the name of its node. It waits for the work on that node, and that work waits for it.
     let busy_resources: BTreeSet<&str> = busy.iter().map(|busy| busy.resource).collect();
     let remotes: BTreeSet<String> = configured_remotes(cib.root()).into_iter().map(|remote| remote.name).collect();
@@ -56,7 +59,24 @@ pub fn independent_part(plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>
     };
     plan.without(|step| match step.instance {
         Some(_) if step.node().is_some_and(is_connecting) || disconnects(step) => true,
-        Some(_) => connected.as_ref().is_none_or(|connected| connected.contains(owners.id_for(step.primitive()))),
+        Some(_) => connected.contains(owners.id_for(step.primitive())),
         None => step.verb == Verb::Shutdown && step.node().is_some_and(|node| busy_nodes.contains(node)),
     })
+}
+
+/// Leaves out the arrivals on nodes where a running agent takes room that the plan hasn't counted.
+pub fn without_uncounted_room<'o>(plan: Plan, cib: &Cib, running: impl Iterator<Item = &'o Operation>) -> Plan {
+    let is_planned = |operation: &Operation| {
+        plan.steps
+            .iter()
+            .any(|step| step.instance() == Some(&operation.resource) && step.destination() == operation.destination())
+    };
+    let nodes = BTreeSet::from_iter(running.filter_map(|operation| match operation.destination() {
+        Some(target) => (!is_planned(operation)).then_some(target),
+        None => (operation.action == "start" && !operation.is_recorded_as_pending()).then_some(operation.node.as_str()),
+    }));
+    if nodes.is_empty() || !resources_share_capacity(cib) {
+        return plan;
+    }
+    plan.without(|step| step.destination().is_some_and(|node| nodes.contains(node)))
 }

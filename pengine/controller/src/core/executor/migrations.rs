@@ -3,10 +3,11 @@
 //! Until `migrate_from` has ended, only the history of the source says so. That history is dropped when the source is fenced
 //! or starts a new daemon. Then the guest could start a second time (EXEC-11).
 
-use pengine::careful::{PlanStep, Verb};
+use pengine::careful::{Plan, PlanStep, REBALANCE, Verb};
 use pengine::cib::ElementRef;
 use pengine::record::Entry;
 
+use crate::core::attributes::{newest_attribute, set_transient_attribute};
 use crate::core::context::Context;
 use crate::core::shared::{Migration, SharedChange};
 use crate::core::{CallResult, Operation, RecurringKey, StateChange};
@@ -119,5 +120,16 @@ pub(super) fn probe_after_lost_migrations(context: &mut Context) {
             context.change_state(StateChange::HistoriesRemoved { node: target, names: vec![resource.clone()] });
         }
         context.share(SharedChange::Migration { resource, migration: None });
+    }
+}
+
+/// Forgets the moves of a rebalance when nothing migrates any more. One that has become impossible must not happen much later (NODE-72).
+pub(super) fn end_rebalance(context: &mut Context, plan: &Plan) {
+    if plan.steps_of(Verb::Migrate).next().is_none() {
+        let holders =
+            context.members.online().members.iter().filter(|member| newest_attribute(context, &member.name, REBALANCE).is_some());
+        for node in Vec::from_iter(holders.map(|member| member.name.clone())) {
+            set_transient_attribute(context, &node, REBALANCE, None);
+        }
     }
 }

@@ -9,6 +9,7 @@ pub(super) mod failure_counts;
 mod independence;
 mod migrations;
 pub(super) mod notifications;
+mod refusals;
 pub(super) mod removed_order;
 mod results;
 mod runner;
@@ -134,6 +135,11 @@ impl Executor {
             ExecutorInput::SendInheritedNotifications => self.send_inherited_notifications(context),
             ExecutorInput::BeginTerm => self.begin_term(context),
         }
+    }
+
+    /// The primitives that swap their nodes in the running transition without waiting for each other.
+    pub fn swapping(&self) -> &[String] {
+        self.transitions.current().map_or(&[], |runner| &runner.plan().swapping)
     }
 
     pub fn planner(&self) -> &Planner {

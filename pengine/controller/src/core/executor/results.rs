@@ -6,6 +6,7 @@ use pengine_control::Happening;
 use super::demotions::record_as_starts;
 use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
+use super::refusals::note_refusal;
 use super::{ActionPlace, Executor};
 use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
@@ -22,7 +23,8 @@ use crate::core::{
 
 /// Whether the actions that wait for an operation may begin (EXEC-7).
 fn counts_as_success(operation: &Operation, result: &CallResult) -> bool {
-    operation.is_expected(result) || (operation.ignores_failure() && !operation.is_probe())
+    operation.is_expected(result)
+        || (operation.ignores_failure() && !operation.is_probe() && result.exit_status != CallResult::REFUSED)
 }
 
 /// Takes a monitor off the delayed ones, because it has a result. Returns whether it is still meant to run.
@@ -184,6 +186,9 @@ impl Executor {
             self.keep_running_parameters(context, &mut operation, &mut digests);
         } else if !operation.is_probe() {
             context.journal.note_event();
+        }
+        if note_refusal(context, &operation, &result) {
+            return;
         }
         note_arrival(context, &operation, &result);
         forget_finished_migrations(context, &operation, &result);

@@ -60,6 +60,7 @@ pub struct Course {
     pub(crate) unfenced: BTreeSet<String>,
     /// The services that are unmanaged or blocked at the end, on any node.
     pub(crate) unmanaged: BTreeSet<String>,
+    pub(crate) swapping: BTreeSet<String>,
     pub(crate) is_settled: bool,
 }
 
@@ -107,7 +108,16 @@ impl Start {
         for (service, node, role) in recorder.surplus {
             places.entry(service).or_default().entry(node).or_insert(role);
         }
-        (Course { places, is_settled, unfenced: stable.unfenced, ..recorder.course.unwrap_or_default() }, cib)
+        (
+            Course {
+                places,
+                is_settled,
+                unfenced: stable.unfenced,
+                swapping: stable.swapping,
+                ..recorder.course.unwrap_or_default()
+            },
+            cib,
+        )
     }
 }
 

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use super::agents::{Agents, Locks};
 use super::caveats::{Caveat, below_scheduler};
 use super::pending::has_pending;
-use super::premises::{Assumption, Premises, has_live_state};
-use crate::analysis::careful::{Policy, is_of_pengined};
+use super::premises::{Assumption, Premises, has_live_state, is_of_no_cluster};
+use crate::analysis::careful::Policy;
 use crate::analysis::fencing::{FenceSetup, callers};
 use crate::analysis::record::StatusSection;
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
@@ -63,7 +63,7 @@ impl Environment {
         let mut unfenced = nodes_with_attribute(cib, FAILED_FENCING);
         unfenced.retain(|node| fencing.is_some() && cluster.node_named(node).is_some_and(|node| cluster[node].unclean));
         assumptions.extend((!unfenced.is_empty()).then(|| Assumption::FencingKeepsFailing(unfenced.iter().cloned().collect())));
-        let is_own = is_of_pengined(cib) || Policy::named_in(cib) == Policy::Careful || !has_live_state(cib);
+        let is_own = Policy::of(cib) == Policy::Careful || is_of_no_cluster(cib);
         let (has_pending, locks) = (has_pending(cib), agents.locks_in(cluster));
         let caveats = below_scheduler(cib, cluster, premises, settings.now);
         (Self { fencing, quorum, agents, is_own, has_pending, locks, caveats, unfenced }, assumptions)

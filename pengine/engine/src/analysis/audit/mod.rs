@@ -34,6 +34,7 @@ use crate::model::{Cluster, NodeMembership, Settings};
 use crate::plan::known_histories::has_rules;
 use crate::schedule::{Baseline, Configuration, Excerpt, Missing, Snapshot, TRIES};
 
+pub use super::careful::AvoidableLoss;
 pub use caveats::Caveat;
 pub use outcome::{AuditReport, Disturbance, Move, Reduction, ScenarioReport, SingleNode, SinglePoint};
 pub use premises::{Assumption, Premises};
@@ -51,7 +52,7 @@ pub(crate) use remedies::AuditRemedy;
 use scope::{ExcerptScope, Scope};
 use services::Services;
 pub(crate) use services::service_of;
-use stability::{StableState, forget_restart_digests, run_until_stable};
+use stability::{FirstState, StableState, forget_restart_digests, run_observed, run_until_stable};
 
 /// The version of the output format. It grows when a field goes away or changes its meaning, not when one is added.
 pub const FORMAT: u32 = 1;
@@ -137,7 +138,11 @@ impl Audit {
         let (mut environment, mut assumptions) = Environment::of(&cib, &settings, premises);
         assumptions.extend((!tickets.is_empty()).then_some(Assumption::Tickets(tickets)));
         let mut configuration = Configuration::read(&cib, &settings);
-        let Ok((stable, services)) = run_until_stable(&mut cib, &settings, &configuration, &environment, &[]);
+        let mut present = FirstState::default();
+        let Ok((stable, services)) = run_observed(&mut cib, &settings, &configuration, &environment, &[], &mut present);
+        let recovered =
+            present.0.filter(|_| !assumptions.contains(&Assumption::NoLiveState)).map(|present| services.gained_since(&present));
+        assumptions.extend(recovered.filter(|recovered| !recovered.is_empty()).map(Assumption::DueActionsSucceed));
         forget_restart_digests(&mut cib);
         let mut run = Snapshot::read(&cib, &settings).run;
         environment.come_to_rest(&run.cluster, stable.locks.clone());

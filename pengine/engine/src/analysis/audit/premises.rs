@@ -61,6 +61,8 @@ pub enum Assumption {
     AcceptedLosses(Vec<String>),
     /// The agents of these services must have no monitor, so their own failures are not tried.
     NeedNoMonitor(Vec<String>),
+    /// These services are down or have no primary now, and the actions that are due for them succeed.
+    DueActionsSucceed(Vec<String>),
     /// The last fencing of each of these nodes has failed, and so will the next.
     FencingKeepsFailing(Vec<String>),
     /// Clients can reach these addresses on each node. Nothing in the cluster tests that.
@@ -180,6 +182,11 @@ impl Premises {
 /// Whether any agent has ever reported to this CIB.
 pub(crate) fn has_live_state(cib: &Cib) -> bool {
     cib.section("status").is_some_and(|status| status.descendants().any(|element| element.name() == "lrm_resource"))
+}
+
+/// Whether no cluster manager has begun a history in a CIB, not even an empty one.
+pub(super) fn is_of_no_cluster(cib: &Cib) -> bool {
+    cib.section("status").is_none_or(|status| status.descendants().all(|element| element.name() != "lrm"))
 }
 
 /// The tickets that constraints need, unless the CIB says something about tickets.

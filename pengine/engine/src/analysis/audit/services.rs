@@ -25,6 +25,12 @@ pub(super) struct Services {
 pub(super) type Places = BTreeMap<String, Role>;
 
 impl Services {
+    /// The services that run or have a primary, and didn't in an earlier state.
+    pub fn gained_since(&self, earlier: &Self) -> Vec<String> {
+        let level = |services: &Self, name: &str| (!services.nodes(name).is_empty(), !services.primaries(name).is_empty());
+        self.running().filter(|name| !self.is_fence_device(name) && level(self, name) > level(earlier, name)).cloned().collect()
+    }
+
     /// The services in a CIB.
     pub fn of(cib: &Cib, settings: &Settings) -> Self {
         Self::in_cluster(&Snapshot::read(cib, settings).run.cluster)

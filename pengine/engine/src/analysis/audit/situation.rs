@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Premises;
 use super::course::{Events, Start};
-use super::premises::has_live_state;
+use super::premises::is_of_no_cluster;
 use crate::analysis::careful::Policy;
 use crate::analysis::outcome::{Outcome, State, Step};
 use crate::analysis::simulate::SimulateError;
@@ -97,7 +97,7 @@ impl Situation {
         let after = State::of(&end, &changed.settings).knowing_off(&events.injections.node_fail);
         let outcome = Outcome::between(&State::of(&self.cib, &self.settings), &after, &course.steps);
         Ok(Prediction {
-            outcome: Outcome { is_unstable: !course.is_settled, ..outcome },
+            outcome: Outcome { is_unstable: !course.is_settled, swapping: course.swapping.into_iter().collect(), ..outcome },
             steps: course.steps,
             start: start.cib,
             end,
@@ -124,7 +124,7 @@ fn nodes(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
 
 /// The CIB of a cluster that has done all that it can before some events.
 pub(crate) fn settled(cib: Cib, settings: &Settings, events: &Events) -> Result<Cib, SimulateError> {
-    let (calm, is_new) = (Events { premises: events.premises.clone(), ..Events::default() }, !has_live_state(&cib));
+    let (calm, is_new) = (Events { premises: events.premises.clone(), ..Events::default() }, is_of_no_cluster(&cib));
     let mut cib = Start::of(cib, settings, &calm)?.run(settings, &calm, None).1;
     // A configuration without live state counts as ours, also now that it has one.
     if let Some(status) = cib.root().child("status").map(ElementRef::element_id).filter(|_| is_new) {

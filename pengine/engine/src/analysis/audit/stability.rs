@@ -9,7 +9,7 @@ use super::environment::Environment;
 use super::pending;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
-use crate::analysis::careful::{Policy, decide};
+use crate::analysis::careful::Policy;
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute_in_waves};
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
@@ -60,14 +60,16 @@ pub(super) struct StableState {
     pub connected: BTreeSet<String>,
     /// Nodes that wait for a fencing that nobody can carry out.
     pub unfenced: BTreeSet<String>,
+    /// Services whose live migrations needed each other's nodes.
+    pub swapping: BTreeSet<String>,
     pub locks: Locks,
 }
 
 impl StableState {
     /// The state before any transition.
     pub fn new(end: End) -> Self {
-        let (stopped, started, demoted, migrated, connected, unfenced, locks) = Default::default();
-        Self { end, rounds: 0, stopped, started, demoted, migrated, connected, unfenced, locks }
+        let (stopped, started, demoted, migrated, connected, unfenced, swapping, locks) = Default::default();
+        Self { end, rounds: 0, stopped, started, demoted, migrated, connected, unfenced, swapping, locks }
     }
 
     /// Whether the cluster has done what repairs a failed service on its node.
@@ -112,6 +114,7 @@ struct Round {
     left_out: BTreeSet<u32>,
     /// The attributes that nodes get when they are unfenced, as node, name and value (HIST-91).
     unfencing: Vec<(NodeId, &'static str, String)>,
+    swapping: BTreeSet<ResourceId>,
 }
 
 /// Sees what happens in each transition, and may keep actions from ending.
@@ -126,6 +129,16 @@ pub(super) trait Observer {
 
 impl Observer for () {}
 
+/// Where the services are before the first transition.
+#[derive(Default)]
+pub(super) struct FirstState(pub Option<Services>);
+
+impl Observer for FirstState {
+    fn state(&mut self, cluster: &Cluster) {
+        self.0.get_or_insert_with(|| Services::in_cluster(cluster));
+    }
+}
+
 impl Round {
     fn plan<S: Scope>(cib: &Cib, settings: &Settings, scope: &S, is_own: bool) -> Result<Self, S::Exceeded> {
         let snapshot = scope.read(cib, settings);
@@ -137,7 +150,7 @@ impl Round {
         }
         // An excerpt can't tell: without its surroundings, it may lack a fence device.
         scope.require_all()?;
-        Ok(Self::of(decide(cib, settings, Policy::Careful), services, is_own))
+        Ok(Self::of(planned.under(Policy::Careful), services, is_own))
     }
 
     fn of(planned: Schedule<'_>, services: Services, is_own: bool) -> Self {
@@ -159,7 +172,7 @@ impl Round {
         }
         let cluster = planned.run.cluster;
         let actions = transition.actions().iter().filter_map(|action| progress_key(&cluster, action)).collect();
-        Self { cluster, services, transition, actions, left_out, unfencing }
+        Self { cluster, services, transition, actions, left_out, unfencing, swapping: planned.selection.swapping }
     }
 }
 
@@ -199,7 +212,7 @@ pub(super) fn run_observed<S: Scope>(
     while done.len() <= MAX_ROUNDS + interruptions.min(MAX_INTERRUPTIONS) {
         stable.rounds = done.len();
         environment.count_votes(cib);
-        let Round { cluster, services, transition, actions, left_out, unfencing } =
+        let Round { cluster, services, transition, actions, left_out, unfencing, swapping } =
             Round::plan(cib, settings, scope, environment.is_own)?;
         observer.state(&cluster);
         let targets = transition.actions().iter().filter_map(ExecutableAction::fence_target);
@@ -215,6 +228,7 @@ pub(super) fn run_observed<S: Scope>(
             return Ok((stable, now.0));
         }
         done.push(now);
+        stable.swapping.extend(swapping.into_iter().map(|leaf| service_of(&cluster, leaf).to_owned()));
         let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
         let is_left_out = |action: &ExecutableAction| {
             left_out.contains(&action.number())

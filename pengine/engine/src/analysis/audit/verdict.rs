@@ -8,6 +8,7 @@ use super::services::{leaves, service_of};
 use super::stability::StableState;
 use super::{Assumption, Audit, AuditRemedy, AuditReport, Caveat, Scenario};
 use crate::analysis::blocked::Blocker;
+use crate::analysis::careful::AvoidableLoss;
 use crate::analysis::explain::{Chain, Effect, Fact, NodeEvent, Subject, chains};
 use crate::analysis::fencing::callers;
 use crate::cib::{Cib, NoQuorumPolicy};
@@ -121,6 +122,8 @@ pub enum Cause {
     },
     /// The scheduler decides so, for these facts.
     Decision(Vec<Chain>),
+    /// Another placement would have room.
+    Avoidable(AvoidableLoss),
 }
 
 impl Audit {
@@ -206,7 +209,12 @@ impl Audit {
         } else if stable.unfenced.is_empty() {
             let may_stick = leaves(cluster).any(|leaf| !cluster[leaf].managed);
             let blockers = if may_stick { self.blockers(cib) } else { Vec::new() };
-            self.decision(cib, cluster, services, after).into_iter().chain(blockers).collect()
+            let decision = self.decision(cib, cluster, services, after);
+            let lacks_room =
+                |chain: &Chain| matches!(chain.fact, Fact::Obstacle { .. } | Fact::Colocation { .. } | Fact::NoNodeApart { .. });
+            let may_be_avoidable = matches!(&decision, Some(Cause::Decision(chains)) if chains.iter().any(lacks_room));
+            let avoidable = may_be_avoidable.then(|| snapshot.schedule().avoidable_loss(services)).flatten();
+            decision.into_iter().chain(blockers).chain(avoidable.map(Cause::Avoidable)).collect()
         } else {
             stable.unfenced.iter().map(|node| self.unfenced(cluster, node)).collect()
         }

@@ -3,14 +3,18 @@
 //! Each precaution has a file here, and `docs/precautions.md` lists them. Some add bans and holds to the model, and the scheduler runs
 //! again with these. The others leave steps out of a [`Plan`], or order them.
 
+mod arrivals;
 mod blocked_instances;
 mod failed_promotions;
 mod failed_stops;
 mod fencing_first;
 pub(crate) mod held_primaries;
 mod idle_remotes;
+mod migrations;
+mod placement;
 mod plan;
 mod probes_first;
+mod refusals;
 mod removed_order;
 mod restarted_primaries;
 mod second_primaries;
@@ -19,13 +23,17 @@ mod surplus_primaries;
 
 pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed_promotion};
 pub use idle_remotes::Idleness;
+pub use placement::Relocation;
+pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
+pub use placement::repair::AvoidableLoss;
+pub(crate) use placement::repair::MAKE_ROOM;
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
-use crate::model::{BanReason, Cluster, Precautions, Settings};
+use crate::model::{BanReason, Cluster, PinReason, Precautions, Settings};
 use crate::schedule::{Planner, Schedule, Snapshot, schedule};
 
 /// Whose decisions are wanted.
@@ -41,10 +49,10 @@ impl Policy {
     /// The attribute of `status`, and its value, by which a saved input names the careful policy.
     pub const MARK: (&str, &str) = ("pengine-policy", "careful");
 
-    /// The policy of the cluster that has written a document.
+    /// The policy of the cluster that has written a document, or the one that the document names.
     #[must_use]
     pub fn of(cib: &Cib) -> Self {
-        if is_of_pengined(cib) { Self::Careful } else { Self::Pacemaker }
+        if is_of_pengined(cib) { Self::Careful } else { Self::named_in(cib) }
     }
 
     /// The policy that a document asks to be replayed with. An old input names none, because it has its precautions in it.
@@ -85,11 +93,10 @@ impl Planner {
         settings: &Settings,
         read: impl FnOnce(&mut Schedule<'_>) -> T,
     ) -> T {
-        let mut quick = self.schedule(cib, settings);
-        if policy == Policy::Pacemaker || !quick.may_need_precautions() {
-            return read(&mut quick);
+        let quick = self.schedule(cib, settings);
+        if policy == Policy::Pacemaker || !quick.is_excerpt() || !quick.may_need_precautions() {
+            return read(&mut quick.under(policy));
         }
-        // The quick plan may have only some of the resources.
         drop(quick);
         read(&mut decide(cib, settings, Policy::Careful))
     }
@@ -98,17 +105,38 @@ impl Planner {
 impl<'c> Schedule<'c> {
     /// What a policy makes of Pacemaker's decision for a whole document.
     pub(crate) fn under(self, policy: Policy) -> Self {
-        self.revised(policy).unwrap_or(self)
+        let mut revised = self.revised(policy).unwrap_or(self);
+        if policy == Policy::Careful {
+            revised.order_arrivals();
+        }
+        revised
     }
 
-    /// The same, or none if the policy changes nothing.
+    /// The same without the order of arrivals, or none if the policy changes nothing else.
     pub(crate) fn revised(&self, policy: Policy) -> Option<Self> {
         if policy == Policy::Pacemaker || !self.may_need_precautions() {
             return None;
         }
-        if self.run.history.has_forgotten_stop {
-            return Some(self.again_with(failed_stops::precautions()).under(policy));
-        }
+        // Each builds on those before it. What can't move has to be known before anything is placed around it.
+        let precautions = [
+            Self::with_repeated_stops,
+            Self::with_bans,
+            Self::with_kept_primaries,
+            Self::with_refusals,
+            Self::with_completed_migrations,
+            Self::repaired,
+            Self::with_detours,
+            Self::rebalanced,
+        ];
+        precautions.into_iter().fold(None, |revised, precaution| precaution(revised.as_ref().unwrap_or(self)).or(revised))
+    }
+
+    fn with_repeated_stops(&self) -> Option<Self> {
+        self.run.history.has_forgotten_stop.then(|| self.again_with(failed_stops::precautions()))
+    }
+
+    /// The decision with the bans that follow from the state alone.
+    fn with_bans(&self) -> Option<Self> {
         let (cib, cluster) = (self.run.cib, &self.run.cluster);
         let precautions = Precautions {
             idle_remotes: idle_remotes::all(cib, cluster),
@@ -120,8 +148,22 @@ impl<'c> Schedule<'c> {
                 .banning(BanReason::FailedStop, blocked_instances::started_again(cluster))
                 .banning(BanReason::HeldPrimary, second_primaries::nodes(cluster))
         };
-        let banned = (precautions != self.run.precautions).then(|| self.again_with(precautions));
-        banned.as_ref().unwrap_or(self).with_kept_primaries().or(banned)
+        (precautions != self.run.precautions).then(|| self.again_with(precautions))
+    }
+
+    /// Whether a precaution has chosen the node of any resource.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_repaired(&self) -> bool {
+        !self.run.precautions.pins.is_empty()
+    }
+
+    /// Whether it only takes a step on the way, so that another decision has to follow its transition.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_provisional(&self) -> bool {
+        let mut reasons = self.run.precautions.pins.values().map(|pin| &pin.reason);
+        reasons.any(|reason| matches!(reason, PinReason::Migrating | PinReason::Detour(_) | PinReason::Rebalance))
     }
 
     /// Whether the careful policy could decide otherwise. This needs no other plan, so it also works for an excerpt.
@@ -133,10 +175,15 @@ impl<'c> Schedule<'c> {
             || self.run.history.has_forgotten_stop
             || !blocked_instances::started_again(cluster).is_empty()
             || !idle_remotes::all(self.run.cib, cluster).is_empty()
+            || refusals::has_any(cluster)
+            || migrations::is_any_diverted(cluster)
+            || placement::rebalance::requests(cluster).next().is_some()
+            || self.may_need_repair()
     }
 
     /// The decision without the demotions of primaries that should stay. None if there are none.
     fn with_kept_primaries(&self) -> Option<Self> {
+        self.run.cluster.resources.iter().find(|(_, resource)| resource.promotable)?;
         let (cluster, plan) = (&self.run.cluster, self.all_steps());
         let (passed_over, still_demoted) = failed_promotions::nodes_to_pass_over(self, &plan);
         let mut demoted = plan.places_of(Verb::Demote);

@@ -24,6 +24,9 @@ pub struct Plan {
     pub batch_limit: usize,
     /// How many live migrations one node may take part in; 0 is no limit.
     pub migration_limit: usize,
+    /// The primitives that swap their nodes by live migration without waiting for each other, because no third node has room.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub swapping: Vec<String>,
 }
 
 /// The inputs of the steps of a plan, by the numbers of the steps.
@@ -74,7 +77,10 @@ impl Schedule<'_> {
 
     /// The whole transition as a plan.
     pub(crate) fn all_steps(&self) -> Plan {
-        Plan::from(self.transition())
+        Plan {
+            swapping: self.selection.swapping.iter().map(|&leaf| self.run[leaf].id.clone()).collect(),
+            ..self.transition().into()
+        }
     }
 }
 
@@ -86,6 +92,7 @@ impl From<Transition> for Plan {
             steps: synapses.into_iter().map(|synapse| PlanStep::of(synapse, &transition)).collect(),
             batch_limit: limit("batch-limit"),
             migration_limit: limit("migration-limit"),
+            swapping: Vec::new(),
         }
     }
 }

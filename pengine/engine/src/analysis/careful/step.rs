@@ -195,6 +195,15 @@ impl PlanStep {
         if let StepWork::Call(call) = &self.work { Some(call) } else { None }
     }
 
+    /// The node on which it begins to take room, if it is a start or the first half of a live migration.
+    #[must_use]
+    pub fn destination(&self) -> Option<&str> {
+        match self.call()? {
+            call if call.action == "migrate_to" => call.migration_ends()[1],
+            _ => self.node().filter(|_| self.verb == Verb::Start),
+        }
+    }
+
     /// What the fencing needs, if the step is one.
     #[must_use]
     pub fn fencing(&self) -> Option<&FenceOrder> {

@@ -54,6 +54,7 @@ pub(in crate::analysis) struct ExplainContext<'s, 'c> {
     pub sheets: FxHashMap<ResourceId, &'s ShownSheet>,
     /// The actions of the transition that will never run.
     pub stuck: Stuck,
+    pub schedule: &'s Schedule<'c>,
     pub(super) index: OnceCell<Index<'s>>,
 }
 
@@ -68,7 +69,15 @@ impl<'s, 'c> ExplainContext<'s, 'c> {
             }
         }
         let stuck = schedule.actions_that_never_run();
-        Self { run, selection: &schedule.selection, holds: &run.precautions.holds, sheets, stuck, index: OnceCell::new() }
+        Self {
+            run,
+            schedule,
+            selection: &schedule.selection,
+            holds: &run.precautions.holds,
+            sheets,
+            stuck,
+            index: OnceCell::new(),
+        }
     }
 
     fn index(&self) -> &Index<'s> {

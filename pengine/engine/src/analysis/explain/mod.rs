@@ -22,6 +22,8 @@ pub use action::{ActionExplanation, ActionLink, ActionReason, ActionReport, Verd
 pub use change::{Change, ChangeNote};
 pub(super) use context::ExplainContext;
 pub use context::{NodeCondition, Unknown};
+#[cfg(feature = "check")]
+pub(crate) use diagnosis::chains_against;
 pub use diagnosis::{
     Answer, AttributeTest, Bond, Companion, Condition, Dependency, Diagnosis, FailureNote, Hint, LaterAction, LocationNote,
     MainCause, Measure, NodeObstacle, Obstacle, PromotionNote, Remedy, SettingNote, SettingPlace, diagnose,

@@ -33,6 +33,7 @@ impl Outcome {
             no_quorum: after.no_quorum.clone(),
             unfenced: after.unclean.iter().cloned().collect(),
             is_unstable: false,
+            swapping: Vec::new(),
             fenced: fenced.into_iter().filter(|node| !after.unclean.contains(*node)).cloned().collect(),
             effects,
             begun: after.overrides.difference(&before.overrides).cloned().collect(),

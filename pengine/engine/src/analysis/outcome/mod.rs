@@ -30,6 +30,9 @@ pub struct Outcome {
     pub fenced: Vec<String>,
     /// What becomes of the resources, the most urgent first.
     pub effects: Vec<Effect>,
+    /// The resources that migrate to each other's nodes without waiting for room, because no third node can take one of them.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub swapping: Vec<String>,
     /// The overrides that begin.
     pub begun: Vec<Override>,
     /// The overrides that end.

@@ -82,8 +82,13 @@ pub fn nodes_with_attribute(cib: &Cib, attribute: &str) -> BTreeSet<String> {
 pub fn remembers_failures(attribute: &str, resource: &str) -> bool {
     let rest = attribute.strip_prefix("fail-count-").or_else(|| attribute.strip_prefix("last-failure-"));
     let name = rest.map(|rest| rest.split_once('#').map_or(rest, |(name, _)| name));
-    name.is_some_and(|name| is_instance(name, resource))
+    name.or_else(|| attribute.strip_prefix(REFUSED_MIGRATION)).is_some_and(|name| is_instance(name, resource))
 }
+
+/// How the attribute of a source begins that lists the targets to which a live migration was refused, with blanks between them. The
+/// resource's id follows.
+#[doc(hidden)]
+pub const REFUSED_MIGRATION: &str = "#migration-refused-";
 
 #[cfg(test)]
 mod tests {

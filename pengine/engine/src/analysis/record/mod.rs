@@ -24,7 +24,7 @@ pub(crate) use entry::LAST_ENTRY;
 pub use entry::{Entry, has_failed_stop, has_healed_failure, last_entry};
 #[doc(hidden)]
 pub use failure::{AWAITED_DAEMON, FAILED_FENCING, nodes_with_attribute};
-pub use failure::{Failure, last_failure_entry, remembers_failures};
+pub use failure::{Failure, REFUSED_MIGRATION, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
 pub(crate) use outcome::OWN_ORIGIN;
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};

@@ -1,6 +1,7 @@
 //! Which changes end a cause.
 
 use super::ties::{Ties, is_device};
+use crate::analysis::careful::MAKE_ROOM;
 use crate::analysis::explain::{
     Chain, Change, Fact, MainCause, Measure, NewConstraint, NodeEvent, Obstacle, SettingPlace, ValueList,
 };
@@ -26,6 +27,11 @@ fn ends(ties: &Ties<'_>, step: &Measure, fact: &Fact) -> bool {
         }
         (Fact::NotAllowed { node, .. }, Measure::Add { constraint: NewConstraint::Location { node: own, .. }, .. }) => {
             node == own
+        }
+        (Fact::Obstacle { .. } | Fact::Colocation { .. } | Fact::NoNodeApart { .. }, Measure::SetOption { name, .. })
+            if name == MAKE_ROOM =>
+        {
+            true
         }
         (Fact::Obstacle { at, .. }, step) => match (&at.obstacle, step) {
             (Obstacle::Capacity { .. }, Measure::SetPriorities { .. }) => true,

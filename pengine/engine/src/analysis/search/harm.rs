@@ -36,6 +36,8 @@ pub enum Danger {
     Neglect,
     /// A node would be fenced.
     Fencing,
+    /// An unrelated service would lose its room, and stop.
+    Displacement,
 }
 
 /// The gravest danger of a measure that leads to this course.
@@ -252,6 +254,7 @@ fn of_course(ties: &Ties<'_>, course: &Course) -> Option<Danger> {
     };
     let is_only_demoted =
         |name: &String| primaries(old, name) > 0 && primaries(course, name) == 0 && runs(course, name) && !ties.may_go_down(name);
+    let is_displaced = |name: &String| ties.is_bystander(name) && runs(old, name) && !runs(course, name);
     let pulls_storage = |course: &Course| stops_under_another(ties, course, |name| ties.resource(name).is_some_and(has_storage));
     let mut new_steps = course.steps.iter().filter(is_new);
     if course.places.keys().any(has_more_primaries) {
@@ -262,6 +265,8 @@ fn of_course(ties: &Ties<'_>, course: &Course) -> Option<Danger> {
         Some(Danger::NoStorage)
     } else if old.places.keys().any(is_only_demoted) || (ends_without_primary(ties, course) && !ends_without_primary(ties, old)) {
         Some(Danger::NoPrimary)
+    } else if ties.cluster.counts_capacities() && course.places.keys().any(is_displaced) {
+        Some(Danger::Displacement)
     } else {
         new_steps.find_map(|step| match step.act {
             Act::Promote if is_unoffered(step) => Some(Danger::OutdatedData),

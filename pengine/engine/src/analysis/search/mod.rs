@@ -5,6 +5,7 @@
 //! being offered. A diagnosis asks for an obvious wish (`wish.rs`), and tries only what its causes point to (`blame.rs`).
 
 mod additions;
+mod ballast;
 mod blame;
 mod candidate;
 #[cfg(feature = "check")]

@@ -2,10 +2,12 @@
 
 use super::ties::Ties;
 use super::trials::{Breadth, Trials};
-use super::{Effort, Events, Expectations, Future, Miss, Solution, additions, corrections, repairs, settings};
+use super::{Aim, Effort, Events, Expectations, Future, Miss, Solution, additions, corrections, repairs, settings};
 use crate::analysis::audit::has_live_state;
 use crate::analysis::audit::situation::settled;
-use crate::analysis::explain::{Chain, Hint, Observation, Subject, Wait, chains, hints_about, observations_about, unfenceable};
+use crate::analysis::explain::{
+    Chain, Hint, Observation, Subject, Wait, chains, chains_against, hints_about, observations_about, unfenceable,
+};
 use crate::analysis::outcome::{Outcome, State};
 use crate::analysis::simulate::SimulateError;
 use crate::cib::Cib;
@@ -61,7 +63,8 @@ pub(crate) fn search(
     subjects.dedup();
     // What happens only in a later transition has its causes in the state at the end.
     let found = [start, &end].into_iter().map(|cib| obstacles(cib, settings, &ties, &subjects));
-    let obstacles = found.into_iter().find(|chains| !chains.is_empty()).unwrap_or_default();
+    let obstacles =
+        found.into_iter().find(|chains| !chains.is_empty()).unwrap_or_else(|| obstacles_on_wanted_nodes(&end, settings, &ties));
     let (solutions, effort) =
         Trials { cib, settings, events, expectations, ties: &ties, causes: &obstacles, breadth: Breadth::All }
             .solve(candidates, progress);
@@ -83,4 +86,14 @@ fn obstacles(cib: &Cib, settings: &Settings, ties: &Ties<'_>, subjects: &[&str])
         }
     }
     all
+}
+
+/// A resource that runs well has no causes, but something keeps it off the node where it is expected.
+fn obstacles_on_wanted_nodes(cib: &Cib, settings: &Settings, ties: &Ties<'_>) -> Vec<Chain> {
+    let places = Vec::from_iter(ties.aims.iter().filter_map(|aim| match aim {
+        Aim::Place { resource, node, is_promoted: false, is_wanted: true } => Some((resource.as_str(), node.as_str())),
+        _ => None,
+    }));
+    let found = if places.is_empty() { Vec::new() } else { chains_against(cib, settings, &places) };
+    found.into_iter().filter(Chain::is_obstacle).collect()
 }

@@ -6,6 +6,7 @@ use super::candidate::{Candidate, Kind, operations, pairs, pairs_in, set_meta, s
 use super::ties::{Ties, below, failures, ids_in, is_device};
 use super::{Act, Aim};
 use crate::agent::{Need, SecretNames, has_need};
+use crate::analysis::careful::MAKE_ROOM;
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
 use crate::cib::names_in;
 use crate::cib::{
@@ -144,7 +145,8 @@ fn of_options(ties: &Ties<'_>) -> Vec<Candidate> {
     // A watchdog counts only with a timeout.
     let watchdog = KnownOption::named("fencing-watchdog-timeout").filter(|_| ties.cluster.options.have_watchdog);
     let mut found = Vec::new();
-    for option in SCHEDULER_OPTIONS.iter().filter(|option| !OWN_OPTIONS.contains(&option.name)).chain(watchdog) {
+    let make_room = KnownOption::named(MAKE_ROOM).filter(|_| ties.course.places.values().any(BTreeMap::is_empty));
+    for option in SCHEDULER_OPTIONS.iter().filter(|option| !OWN_OPTIONS.contains(&option.name)).chain(watchdog).chain(make_room) {
         let present = option.names().find_map(|name| set.iter().find(|(own, _)| *own == name));
         let (name, present) = present.map_or((option.name, None), |&(name, value)| (name, Some(value)));
         // Another strategy of placement upsets all ties, and so helps by chance.
@@ -169,6 +171,13 @@ fn attribute_changes(element: ElementRef<'_>, applies: impl Fn(&KnownOption, &st
     values.map(|(option, value)| set_value(element, ValueList::Own, option.name, Some(&value))).collect()
 }
 
+/// Whether the expectations only want a healthy cluster to put running resources on further nodes.
+fn only_wants_another_node(ties: &Ties<'_>) -> bool {
+    ties.course.steps.is_empty()
+        && ties.course.places.values().all(|places| !places.is_empty())
+        && ties.aims.iter().all(|aim| matches!(aim, Aim::Place { is_wanted: true, is_promoted: false, .. }))
+}
+
 fn of_constraint(ties: &Ties<'_>, constraint: ElementRef<'_>) -> Vec<Candidate> {
     let Some(id) = constraint.id() else { return Vec::new() };
     let has_roles = names_in(constraint).any(|name| ties.is_promotable(name));
@@ -186,6 +195,12 @@ fn of_constraint(ties: &Ties<'_>, constraint: ElementRef<'_>) -> Vec<Candidate> 
             }
             "score" if part.name() != "rsc_location" && !value.starts_with('-') => {
                 part.attr("score").is_some_and(|old| !old.starts_with('-'))
+            }
+            // A rule that lets a resource run, and keeps it off some nodes, does what it is for.
+            "operation" | "score"
+                if part.name() != "rsc_location" && constraint.child("rule").is_some() && only_wants_another_node(ties) =>
+            {
+                false
             }
             "score" | "operation" => part.attr(option.name).is_some(),
             _ if part.child("resource_set").is_some() => matches!(option.name, "influence" | "symmetrical" | "kind"),
@@ -267,19 +282,27 @@ fn of_parameters(ties: &Ties<'_>) -> Vec<Candidate> {
     found
 }
 
-/// More capacity for a node, up to that of the largest node, by what a subject needs, or by all that it has.
+/// More capacity for a node: just enough, up to that of the largest node, by what a subject needs, or by all that it has.
 fn of_capacities(ties: &Ties<'_>) -> Vec<Candidate> {
     let mut found = Vec::new();
     let needs = ties.near.iter().flat_map(|&resource| ConfiguredResource::of(resource).pairs("utilization"));
     for (name, need) in needs.filter_map(|pair| pair.attr("name").zip(pair.attr("value"))).collect::<BTreeSet<_>>() {
         found.push(Candidate::new(Kind::Revision, format!("priorities by {name}"), largest_first(ties.cluster, name)));
-        for node in ties.nodes() {
+        for node in ties.nodes().filter(|node| node.attr("uname").is_some_and(|name| may_be_meant(ties, name))) {
             let has =
                 pairs(node, "utilization").find(|(own, _)| *own == name).and_then(|(_, has)| parse_integer(has)).unwrap_or(0);
             let need = parse_integer(need).unwrap_or(0);
             let others = ties.nodes().flat_map(|other| pairs(other, "utilization")).filter(|(own, _)| *own == name);
             let most = others.filter_map(|(_, amount)| parse_integer(amount)).max().filter(|&most| most > has);
-            for larger in most.into_iter().chain([has.saturating_add(need), has.saturating_mul(2).saturating_add(need)]) {
+            let guests =
+                ties.course.places.iter().filter(|(_, places)| node.attr("uname").is_some_and(|node| places.contains_key(node)));
+            let uses = guests.filter_map(|(guest, _)| {
+                parse_integer(ConfiguredResource::of(ties.resource(guest)?).value("utilization", name)?)
+            });
+            let enough = Some(uses.fold(need, i64::saturating_add)).filter(|&enough| enough > has);
+            for larger in
+                enough.into_iter().chain(most).chain([has.saturating_add(need), has.saturating_mul(2).saturating_add(need)])
+            {
                 let measure = set_value(node, ValueList::Utilization, name, Some(&larger.to_string()));
                 let topic = format!("{name} {}", node.attr("uname").unwrap_or_default());
                 found.push(Candidate::new(Kind::Revision, topic, measure).only_if(Condition::NodeHasRoom));
@@ -287,6 +310,11 @@ fn of_capacities(ties: &Ties<'_>) -> Vec<Candidate> {
         }
     }
     found
+}
+
+/// Whether the expectations name a node, or leave the node open.
+fn may_be_meant(ties: &Ties<'_>, name: &str) -> bool {
+    ties.aims.iter().any(|aim| !matches!(aim, Aim::Place { node, is_wanted: true, .. } if node != name))
 }
 
 /// Priorities that let the resources that need most of something get their places first.

@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::ballast::add_ballast;
 use super::{Act, Aim, Course, Miss};
+use crate::analysis::attribute_sources::sources_of;
 use crate::analysis::record::Entry;
 use crate::cib::edit::is_resource;
-use crate::cib::{Cib, ConfiguredResource, ElementRef, TieGraph, TieKind, makes_node, names_in, resources_share_capacity};
+use crate::cib::{Cib, ConfiguredResource, ElementRef, TieGraph, TieKind, makes_node, names_in};
 use crate::model::{Cluster, SchedulerState, Settings};
 use crate::read::history::matching::base_name;
 
@@ -28,8 +30,8 @@ pub(super) struct Ties<'c> {
     /// The constraints on them.
     pub constraints: Vec<ElementRef<'c>>,
     by_id: BTreeMap<&'c str, ElementRef<'c>>,
-    /// Each resource may take room from each other one.
-    is_whole: bool,
+    /// The ids of the resources that constraints and groups tie to the subjects.
+    tied: BTreeSet<&'c str>,
 }
 
 impl<'c> Ties<'c> {
@@ -47,7 +49,8 @@ impl<'c> Ties<'c> {
         if fences || cluster.nodes.iter().any(|(_, node)| node.standby_on_fail) || named.is_empty() {
             named.extend(all.iter().filter(|at| is_device(**at) || at.id().is_some_and(|id| failed.contains(id))));
         }
-        let mut tied = TieGraph::of(cib.root(), TieKind::affects_plans).reach(named.iter().filter_map(|at| at.id()));
+        let graph = TieGraph::of(cib.root(), TieKind::affects_plans);
+        let mut tied = graph.reach(named.iter().filter_map(|at| at.id()));
         let templates: Vec<&str> =
             tied.iter().filter_map(|id| ConfiguredResource::of(*by_id.get(id)?).template()?.id()).collect();
         tied.extend(templates);
@@ -72,11 +75,19 @@ impl<'c> Ties<'c> {
             id if tied.contains(id) => 2,
             _ => 3,
         };
-        let is_whole = resources_share_capacity(cib);
-        let mut resources: Vec<ElementRef<'c>> = all.into_iter().filter(|at| is_whole || distance(at) < 3).collect();
+        // Whatever has needs may take room from the subjects. In a large cluster, only the room that it takes is kept.
+        let users = Vec::from_iter(
+            cluster.top.iter().filter(|&&top| cluster.leaves(top).into_iter().any(|leaf| cluster.needs(leaf).next().is_some())),
+        );
+        let users = users.iter().filter(|_| users.len() < FEW).map(|&&top| cluster[top].xml_id.as_str());
+        let parts = constraints.iter().flat_map(|constraint| constraint.descendants());
+        let tested = BTreeSet::from_iter(parts.filter_map(|part| part.attr("attribute")).filter(|name| !name.starts_with('#')));
+        let further = graph.reach(users.chain(tested.into_iter().flat_map(|name| sources_of(cib, name))));
+        let is_further = |at: &ElementRef<'_>| at.id().is_some_and(|id| further.contains(id));
+        let mut resources: Vec<ElementRef<'c>> = all.into_iter().filter(|at| is_further(at) || distance(at) < 3).collect();
         resources.sort_by_key(distance);
         let near = resources.iter().copied().filter(|at| distance(at) < 2 && at.name() != "template").collect();
-        Self { cib, settings, cluster, course, aims, subjects, near, resources, constraints, by_id, is_whole }
+        Self { cib, settings, cluster, course, aims, subjects, near, resources, constraints, by_id, tied }
     }
 
     pub fn resource(&self, id: &str) -> Option<ElementRef<'c>> {
@@ -98,6 +109,11 @@ impl<'c> Ties<'c> {
         named.any(|resource| ids_in(resource).any(|id| id == primitive))
     }
 
+    /// Whether a resource has nothing to do with the subjects, apart from the room that it takes.
+    pub fn is_bystander(&self, id: &str) -> bool {
+        !self.tied.contains(id)
+    }
+
     pub fn is_promotable(&self, id: &str) -> bool {
         let id = self.placeable(id).and_then(ElementRef::id).unwrap_or(id);
         self.cluster.find_for_constraint(id).is_some_and(|resource| self.cluster.is_promotable(resource))
@@ -117,7 +133,7 @@ impl<'c> Ties<'c> {
 
     /// A copy of a large CIB without the resources that don't matter, if there are such. It is much faster to try.
     pub fn excerpt(&self, cib: &Cib) -> Option<Cib> {
-        if self.is_whole || self.by_id.len() < FEW || self.resources.len() * 2 > self.by_id.len() {
+        if self.by_id.len() < FEW || self.resources.len() * 2 > self.by_id.len() {
             return None;
         }
         let tied: BTreeSet<&str> = self.resources.iter().filter_map(|at| at.id()).collect();
@@ -127,11 +143,13 @@ impl<'c> Ties<'c> {
         };
         let tops = self.cib.resources().into_iter().flat_map(ElementRef::children);
         let dropped: BTreeSet<&str> = tops.filter(|top| !is_needed(top)).flat_map(ids_in).collect();
-        Some(cib.without(|at| match at.name() {
+        let mut excerpt = cib.without(|at| match at.name() {
             "lrm_resource" => at.id().is_some_and(|name| dropped.contains(base_name(name))),
             name if name.starts_with("rsc_") => names_in(at).any(|name| dropped.contains(name)),
             name => is_resource(name) && at.id().is_some_and(|id| dropped.contains(id)),
-        }))
+        });
+        add_ballast(&mut excerpt, self.cluster, self.course, &dropped);
+        Some(excerpt)
     }
 }
 

@@ -179,7 +179,11 @@ impl Trials<'_> {
             let count = pairs.len().min(most(PAIRS_BUDGET));
             let planned = effort.tried + count;
             for (first, second) in pairs.iter().take(count) {
+                let known = hits.len();
                 self.consider(bench, &first.and(second), &mut hits, effort);
+                if hits.len() > known && !self.holds_step_by_step(bench.cib, [first, second]) {
+                    hits.pop();
+                }
                 progress(effort.tried, planned);
                 if hits.iter().filter(|hit| hit.is_harmless()).count() >= ENOUGH {
                     return hits;
@@ -204,6 +208,18 @@ impl Trials<'_> {
             (Err(has_effect), _) => return has_effect,
         }
         false
+    }
+
+    /// The cluster acts between two commands, and what it has moved by then may stay.
+    fn holds_step_by_step(&self, cib: &Cib, pair: [&Candidate; 2]) -> bool {
+        let after = |mut cib: Cib, candidate: &Candidate| {
+            candidate.measure.apply(&mut cib, self.ties.cluster);
+            Future::of(cib, self.settings, self.events)
+        };
+        // With a plan or an event, the expectations may be about its actions, which the first step would use up.
+        let is_at_rest = !self.events.change_state() && self.ties.course.steps.is_empty();
+        let end = || after(cib.clone(), pair[0]).and_then(|(_, cib)| after(cib, pair[1]));
+        !is_at_rest || end().is_ok_and(|(future, _)| self.expectations.misses(&future).is_empty())
     }
 
     /// Whether a candidate changes a constraint that the causes name.

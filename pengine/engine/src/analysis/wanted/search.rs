@@ -12,6 +12,8 @@ use crate::analysis::careful::Policy;
 use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::left_alone::LeftAlone;
 use crate::analysis::record::Entry;
+use crate::cib::Score;
+use crate::cib::edit::MoveKind;
 use crate::cib::{Cib, NoQuorumPolicy};
 use crate::model::{BanReason, Hold, NodeId, Precautions, Requires, ResourceId, Role, SchedulerState, Settings, Task};
 use crate::place::promotion_score::agent_score;
@@ -31,6 +33,10 @@ pub struct Assessment {
     pub held: Vec<(String, String, Hindrance)>,
     /// The nodes that are not tried for a promotion because one has failed there, by primitive.
     pub passed_over: BTreeMap<String, BTreeSet<String>>,
+    /// The targets to which live migrations were refused, by primitive.
+    pub refused: Vec<(String, BTreeSet<String>)>,
+    /// The resources that stay where they are in spite of a move, each with the node of that move.
+    pub unmoved: Vec<(String, String)>,
     /// The resources that need a ticket which this site lacks, or has in standby.
     pub without_ticket: BTreeSet<String>,
     /// `no-quorum-policy` is `ignore`.
@@ -85,6 +91,8 @@ impl Assessment {
             ignores_quorum: plain.run.cluster.options.no_quorum_policy == NoQuorumPolicy::Ignore,
             duplicates: search.duplicates(),
             passed_over: bans.get(&BanReason::FailedPromotion).cloned().unwrap_or_default(),
+            refused: bans.get(&BanReason::RefusedMigration).cloned().into_iter().flatten().collect(),
+            unmoved: unmoved(&plain.run),
             without_ticket: without_ticket(&plain.run),
         }
     }
@@ -308,4 +316,23 @@ fn without_ticket(run: &SchedulerState<'_>) -> BTreeSet<String> {
     let resources = cluster.resources.iter().map(|(_, resource)| resource);
     let lacking = resources.filter(|resource| resource.tickets.iter().any(|&usage| lacks(cluster[usage].ticket)));
     lacking.map(|resource| resource.xml_id.clone()).collect()
+}
+
+fn unmoved(run: &SchedulerState<'_>) -> Vec<(String, String)> {
+    let (cluster, mut found) = (&run.cluster, Vec::new());
+    for (_, location) in cluster.locations.iter().filter(|(_, location)| MoveKind::of_id(&location.id).is_some()) {
+        let Some(&leaf) = cluster.leaves(location.resource).first().filter(|&&leaf| cluster.is_single(leaf) && run[leaf].managed)
+        else {
+            continue;
+        };
+        let stays_off = |node| cluster.healthy_node(leaf).is_some_and(|home| home != node && run[leaf].assigned == Some(home));
+        // A ban or a failure on that node is reported by itself.
+        let is_open = |node: NodeId| {
+            run[node].is_available() && run.own_score(leaf, node).or(cluster.allowed[leaf].score(node)) == Some(Score::INFINITY)
+        };
+        let targets =
+            location.nodes.iter().filter(|&&(node, score)| score == Score::INFINITY && stays_off(node) && is_open(node));
+        found.extend(targets.map(|&(node, _)| (run[location.resource].xml_id.clone(), run[node].name.clone())));
+    }
+    found
 }

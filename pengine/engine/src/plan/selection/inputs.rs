@@ -6,7 +6,7 @@ use std::ops::Range;
 use petgraph::Direction::Incoming;
 use petgraph::visit::EdgeRef;
 
-use crate::model::{ActionId, ActionKey, OrderingKinds, SchedulerState, Task};
+use crate::model::{ActionId, ActionKey, OrderingKinds, ResourceId, SchedulerState, Task};
 
 /// All relations from one action to another, merged into one.
 #[derive(Debug, Clone, Copy)]
@@ -26,6 +26,8 @@ pub struct Selection {
     pub chosen: Vec<ActionId>,
     /// Whether an action is in the graph.
     pub in_graph: Vec<bool>,
+    /// The primitives of a careful decision whose live migrations swap nodes, and can't wait for each other.
+    pub swapping: BTreeSet<ResourceId>,
     /// The inputs of all actions that were considered, one action after the other.
     inputs: Vec<Input>,
     /// The range of each action's inputs.
@@ -46,6 +48,18 @@ impl Selection {
     /// Returns the actions that an action waits for, by number.
     pub fn triggers(&self, id: ActionId) -> impl Iterator<Item = ActionId> + '_ {
         self.inputs(id).iter().filter(|input| input.used).map(|input| input.first)
+    }
+
+    /// Drops some inputs of an action in the graph, and adds others.
+    pub fn replace_inputs(&mut self, id: ActionId, is_dropped: impl Fn(ActionId) -> bool, added: &[ActionId]) {
+        let kept = self.inputs(id).iter().copied().filter(|input| !is_dropped(input.first));
+        let mut inputs =
+            Vec::from_iter(kept.chain(added.iter().map(|&first| Input { first, kinds: OrderingKinds::LOAD, used: true })));
+        inputs.sort_by_key(|input| (input.first, !input.used));
+        inputs.dedup_by_key(|input| input.first);
+        let number = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
+        self.ranges[id.index()] = Some((number(self.inputs.len()), number(self.inputs.len() + inputs.len())));
+        self.inputs.append(&mut inputs);
     }
 
     /// Makes room for this number of actions.

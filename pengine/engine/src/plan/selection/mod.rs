@@ -1,6 +1,7 @@
 //! The selection of the actions that go into the graph, and their order (GRAPH sections 3 and 4).
 
 pub mod inputs;
+pub mod progress;
 
 use smol_str::SmolStr;
 

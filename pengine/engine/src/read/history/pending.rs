@@ -30,7 +30,9 @@ impl<'c> HistoryReader<'_, 'c> {
             _ => {}
         }
         if self.resource().pending.is_none() && !outcome.is_probe() {
-            self.resource_mut().pending = Some(Pending { task: outcome.task, node: self.node });
+            let target = entry.migrate_target.filter(|_| matches!(outcome.task, Task::MigrateTo | Task::MigrateFrom));
+            let target = target.and_then(|name| self.run.cluster.node_named(name));
+            self.resource_mut().pending = Some(Pending { task: outcome.task, node: self.node, target });
             matching::record_instance_on_node(self.run, self.id, self.node);
         }
     }

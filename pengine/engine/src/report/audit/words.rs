@@ -135,6 +135,7 @@ impl Display for Cause {
                 let state = if *has_failed { "is blocked by its failure" } else { "can't be started or stopped at the moment" };
                 write!(f, "The planned actions have to wait for {behind}, which {state}.")
             }
+            Self::Avoidable(loss) => loss.fmt(f),
             Self::Decision(chains) => f.write_str(&fact_sentences(chains).join(" ")),
         }
     }
@@ -227,6 +228,13 @@ impl Display for Assumption {
                 reported.",
                 services.join(", ")
             ),
+            Self::DueActionsSucceed(services) => {
+                write!(
+                    f,
+                    "The starts and promotions that are due succeed. Right now, these are down or have no primary: {}.",
+                    services.join(", ")
+                )
+            }
             Self::NeedNoMonitor(services) => {
                 write!(
                     f,

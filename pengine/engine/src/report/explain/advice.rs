@@ -79,6 +79,9 @@ fn for_fact(fact: &Fact, troubles: &Troubles, tool: Tool) -> Vec<String> {
         Fact::ParametersChanged { resource, is_reloaded: false } => {
             vec![format!("to avoid the restart, restore the old parameters of {resource}")]
         }
+        Fact::OrderingLoop { .. } => {
+            vec!["remove one of the order constraints of the loop; 'pengine check' names them".to_owned()]
+        }
         Fact::SeveralPrimaries { resource, .. } => vec![
             "find out which node has the newer data. That is usually the node where the cluster itself promoted the \
              resource, rather than one where a probe found it already promoted. Ban the resource from the other node, and \

@@ -3,6 +3,7 @@
 use indexmap::IndexMap;
 use rustc_hash::FxBuildHasher;
 
+use super::words::pin_text;
 use crate::analysis::explain::{Bond, Chain, Dependency, Effect, Fact, MainCause, NodeEvent, Reach, Rule, Wait};
 use crate::analysis::fencing::unusable_device_text;
 use crate::cib::Score;
@@ -156,6 +157,9 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::NoRecord { resource, nodes } => {
             format!("the cluster has no record of {resource} on {}, so its state there is unknown", names_text(nodes))
         }
+        Fact::OrderingLoop { members, .. } => {
+            format!("the actions of {} wait for each other, because their order constraints form a loop", names_text(members))
+        }
         Fact::NotRunning { resource, node: None } => format!("{resource} should be running, but has not started yet"),
         Fact::NotRunning { resource, .. } => format!("{resource} should be running on {nodes}, but has not started there yet"),
         Fact::Unmonitored { resource, role: Some(role) } => format!(
@@ -174,6 +178,9 @@ fn fact_text(fact: &Fact, shared: &[&str]) -> String {
         Fact::Ticket { ticket, standby: true } => format!("the ticket {ticket} is in standby"),
         Fact::Location { resource, by, for_promotion, rather, .. } => {
             let what = if *for_promotion { format!("the promoted role of {resource}") } else { resource.clone() };
+            if let Some(pin) = &by.pin {
+                return pin_text(resource, pin);
+            }
             if by.is_of_controller() {
                 let done = if *for_promotion { "promoted" } else { "started" };
                 return format!("{resource} is not {done} on {nodes}: {}", location_text(by));

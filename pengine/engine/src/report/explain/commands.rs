@@ -60,11 +60,27 @@ pub(super) fn list_devices(tool: Tool) -> String {
     choose(tool, ["pengine agent list", "pcs stonith list", "crm ra list stonith"], &[])
 }
 
+/// The element whose XML attribute a step sets, and the same as an argument of `configure set`.
+fn own_value(step: &Measure) -> Option<(&str, String)> {
+    let Measure::SetValue { owner, list: ValueList::Own, name, value: Some(value) } = step else { return None };
+    Some((owner, format!("{owner}.{name}={value}")))
+}
+
 /// The commands for a remedy, if each of its steps has one. `then` stands between two commands.
 pub(super) fn commands(tool: Tool, measure: &Measure, spots: &[Spot], then: &str) -> Option<String> {
     let mut lines: Vec<String> = Vec::new();
     let mut follows_start = false;
-    for (step, spot) in measure.steps().iter().zip(spots) {
+    let mut steps = measure.steps().iter().zip(spots).peekable();
+    while let Some((step, spot)) = steps.next() {
+        // Between two commands, a constraint that is turned round would name one resource twice, and be refused.
+        if let Some((owner, first)) = own_value(step).filter(|_| tool == Tool::Pengine)
+            && let Some((_, second)) = steps.peek().and_then(|(next, _)| own_value(next)).filter(|(same, _)| *same == owner)
+        {
+            lines.push(choose(tool, ["pengine configure set {0} {1}"; 3], &[&first, &second]));
+            follows_start = false;
+            steps.next();
+            continue;
+        }
         let special = special_command(tool, step, spot, then);
         let started = match step {
             Measure::Change { change: Change::Start { resource } } if special.is_none() => Some(resource),

@@ -133,7 +133,7 @@ impl Diagnosis {
             {
                 lines.push(format!("This is planned, but has to wait: {plan}"));
             } else {
-                lines.insert(0, plan);
+                lines.insert(0, format!("Next: {plan}"));
             }
         }
         passages.extend(

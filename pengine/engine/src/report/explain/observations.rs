@@ -24,6 +24,7 @@ impl Observation {
                     in corosync.";
                 (text.to_owned(), Vec::new(), None)
             }
+            Self::Avoidable(loss) => (loss.to_string(), Vec::new(), None),
             Self::NoWatchdog => (format!("{}.", MISSING_WATCHDOG.meaning), Vec::new(), None),
             Self::WaitsForAll { absent } => {
                 let text = format!(
@@ -111,6 +112,7 @@ impl Observation {
                     .to_owned(),
                 "check that the nodes reach each other on corosync's ports (UDP 5405), and not by a loopback address".to_owned(),
             ],
+            Self::Avoidable(_) => Vec::new(),
             Self::NoWatchdog => vec![MISSING_WATCHDOG.remedy.to_owned()],
             Self::WaitsForAll { absent } => {
                 let confirmations = Vec::from_iter(absent.iter().map(|node| confirm_off(tool, node))).join("; ");
@@ -196,6 +198,7 @@ impl serde::Serialize for Observation {
     fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let kind = match self {
             Self::NoCoordinator => "no_coordinator",
+            Self::Avoidable(_) => "avoidable_loss",
             Self::NoWatchdog => "no_watchdog",
             Self::WaitsForAll { .. } => "wait_for_all",
             Self::NoQuorumAlone => "no_quorum_alone",

@@ -149,8 +149,14 @@ impl WhyNot {
             None if self.assumes_fenced.is_empty() => format!("'{text}' holds."),
             None => format!("'{text}' holds if the fencing of {} succeeds.", names_text(&self.assumes_fenced)),
         };
-        let mut passages: Vec<Passage> =
-            self.expectations.iter().map(|judged| Passage::new(PassageKind::Sequel, verdict(judged))).collect();
+        // Whoever asks the controller about one node has written no expectation, and wants to know the obstacle.
+        let is_implied = !self.nodes.is_empty() && !self.obstacles.is_empty();
+        let mut passages: Vec<Passage> = self
+            .expectations
+            .iter()
+            .filter(|_| !is_implied)
+            .map(|judged| Passage::new(PassageKind::Sequel, verdict(judged)))
+            .collect();
         let warning = "However, the cluster would have no quorum. A resource may then be running only because the cluster \
             can't stop it yet.";
         passages.extend((self.holds && self.lacks_quorum).then(|| Passage::new(PassageKind::Sequel, warning.to_owned())));
@@ -222,6 +228,7 @@ impl Solution {
 fn danger_text(danger: Danger) -> &'static str {
     match danger {
         Danger::NoFencing => "services could then start while a lost node still runs them, which corrupts data",
+        Danger::Displacement => "another resource would then lose its room, and stop",
         Danger::NoQuorum => "both sides of a split brain could then run services, which corrupts data",
         Danger::SecondPrimary => "two primaries could then accept writes that can't be merged",
         Danger::SecondInstance => "a service could then run on two nodes at once, which corrupts data",

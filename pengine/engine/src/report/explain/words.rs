@@ -1,8 +1,8 @@
 //! The texts for causes, conditions and changes.
 
 use crate::analysis::explain::{CauseKind, Change, ContributionNote, NodeCondition, Relation};
-use crate::model::BanReason;
 use crate::model::Role;
+use crate::model::{BanReason, Pin, PinReason};
 
 /// The id of the colocations that keep a group together.
 const GROUP_MEMBERS: &str = "#group-members";
@@ -65,9 +65,30 @@ pub(super) fn precaution_text(reason: BanReason) -> &'static str {
             "its promotion failed there, and is not retried until the failure is cleaned up or expires, because a retry \
              would demote the healthy promoted instance on another node"
         }
+        BanReason::Pinned => "the cluster has chosen its place together with those of other resources",
+        BanReason::ArrivingPartner => "a resource that it must stay apart from is migrating there",
+        BanReason::RefusedMigration => "its live migration there was refused, and is not retried until a cleanup",
         BanReason::HeldPrimary => "the present primary can't be demoted",
         BanReason::AbsentRemote => "the cluster has not reconnected to the remote node yet",
         BanReason::FailedStop => "its stop has failed there, and it is blocked until a cleanup",
+    }
+}
+
+/// Why a precaution has chosen the node of a resource.
+pub(super) fn pin_text(resource: &str, Pin { nodes, reason }: &Pin) -> String {
+    let node = names_text(nodes);
+    match reason {
+        PinReason::Migrating => {
+            format!("{resource} completes its live migration to {node} first, because a change of target would restart it")
+        }
+        PinReason::Stays => format!("{resource} stays on {node}, because it need not make room for another resource"),
+        PinReason::Fits => format!("{resource} goes to {node}, so that the other resources have room, too"),
+        PinReason::MakesRoom(other) => format!("{resource} moves to {node} to make room for {other} (make-room=true)"),
+        PinReason::NoRoom => format!("no node has room for {resource} beside the other resources"),
+        PinReason::Detour(goal) => {
+            format!("{resource} migrates to {node} first, because it swaps places with a resource on {goal}")
+        }
+        PinReason::Rebalance => format!("{resource} migrates to {node}, because somebody has asked to rebalance the cluster"),
     }
 }
 

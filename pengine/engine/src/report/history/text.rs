@@ -11,6 +11,7 @@ use super::entry::{History, HistoryEntry};
 use super::log::{TimeSpent, interruption};
 use super::outcome::Outcome;
 use super::reason::{Bearing, Reason};
+use crate::analysis::careful::REBALANCE;
 use crate::analysis::explain::{Chain, Fact};
 use crate::analysis::record::LAST_ENTRY;
 use crate::crm_language::{ChangeKind, CommandChange};
@@ -302,6 +303,9 @@ pub(super) fn cause_text(cause: &Cause) -> String {
                 Some(count) => format!("{failed} has failed {count} times on {node}"),
                 None => format!("the failures of {failed} on {node} were cleaned up or expired"),
             }
+        }
+        Cause::Attribute { name, now, .. } if name == REBALANCE => {
+            if now.is_some() { "a rebalance was requested" } else { "the rebalance has ended" }.to_owned()
         }
         Cause::Attribute { node, name, before, now } => match (before, now) {
             (None, Some(now)) => format!("{node} got the attribute {name}={now}"),

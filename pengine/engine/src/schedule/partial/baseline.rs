@@ -219,6 +219,8 @@ fn unsettled<'s>(schedule: &'s Schedule<'_>) -> impl Iterator<Item = ResourceId>
     let is_unsettled = move |&id: &ResourceId| {
         let resource = &run[id];
         resource.removed
+            || run.is_crowded_out(id)
+            || run.cluster.migration_target(id).is_some()
             || resource.is_primitive() && resource.next_role != Role::Unknown && resource.next_role != resource.role
             || resource.actions.iter().any(counts)
     };

@@ -2,7 +2,7 @@
 
 use super::super::{ActionNote, ContributionNote, NodeCondition, Part, PlacementLink};
 use crate::cib::Score;
-use crate::model::{BanReason, Role};
+use crate::model::{BanReason, Pin, Role};
 
 /// Why a resource is where it is, or isn't running.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -323,6 +323,9 @@ pub struct LocationNote {
     /// It is the ban of a precaution. Users can't see or remove it, so no text may name it.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) precaution: Option<BanReason>,
+    /// The choice that this ban carries out.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) pin: Option<Box<Pin>>,
 }
 
 impl LocationNote {

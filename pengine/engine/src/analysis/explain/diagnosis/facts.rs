@@ -6,7 +6,7 @@ use super::{AttributeTest, FailureNote, LocationNote, MainCause, Obstacle, Promo
 use crate::analysis::careful::is_of_pengined;
 use crate::analysis::record::{Entry, remembers_failures};
 use crate::cib::{ElementRef, Score, other_option_name};
-use crate::model::{Cause, FailedOperation, Hold, Location, NodeId, ResourceId, Role, Task, amount};
+use crate::model::{BanReason, Cause, FailedOperation, Hold, Location, NodeId, ResourceId, Role, Task, amount};
 use crate::place::promotion_score::agent_score;
 
 /// The execution status of an operation that took too long.
@@ -176,7 +176,16 @@ impl ExplainContext<'_, '_> {
     pub(super) fn location(&self, location: &Location, score: Score, node: NodeId) -> LocationNote {
         let (id, precaution) = (location.id.as_str(), location.precaution);
         let Some(constraint) = self.constraint(id) else {
-            return LocationNote { id: id.to_owned(), score, tests: Vec::new(), depends_on_time: false, precaution };
+            let pin =
+                self.run.precautions.pins.get(&self.run[location.resource].id).filter(|_| precaution == Some(BanReason::Pinned));
+            return LocationNote {
+                id: id.to_owned(),
+                score,
+                tests: Vec::new(),
+                depends_on_time: false,
+                precaution,
+                pin: pin.cloned().map(Box::new),
+            };
         };
         let tests = constraint.descendants().filter_map(|at| {
             let attribute = at.attr(if at.name() == "rule" { "score-attribute" } else { "attribute" });
@@ -195,6 +204,7 @@ impl ExplainContext<'_, '_> {
             tests: tests.collect(),
             depends_on_time: constraint.descendants().any(|at| at.name() == "date_expression"),
             precaution,
+            pin: None,
         }
     }
 

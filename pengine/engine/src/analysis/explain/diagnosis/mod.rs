@@ -24,6 +24,8 @@ pub use cause::{
     AttributeTest, Bond, Companion, Dependency, FailureNote, Hint, LaterAction, LocationNote, MainCause, NodeObstacle, Obstacle,
     PromotionNote, SettingNote, SettingPlace,
 };
+#[cfg(feature = "check")]
+pub(crate) use chain::chains_against;
 pub use chain::{Chain, Effect, Fact, NodeEvent, Reach, Rule, Subject, chains};
 pub(crate) use doubts::{Doubt, Doubts};
 pub use edits::{NewConstraint, ValueList};

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::super::context::ExplainContext;
 use super::{Chain, Fact, FailureNote, NodeEvent};
 use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_state_attribute, state_reading};
-use crate::analysis::careful::Policy;
+use crate::analysis::careful::{AvoidableLoss, Policy};
 use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
@@ -18,6 +18,8 @@ use crate::read::history::matching::base_name;
 pub(crate) enum Observation {
     /// Nobody runs the scheduler, so its decisions mean nothing.
     NoCoordinator,
+    /// The resource would run if others were placed differently.
+    Avoidable(AvoidableLoss),
     /// The configuration relies on a watchdog that isn't there.
     NoWatchdog,
     /// There is no quorum, although corosync could grant it. These nodes have not been there since the cluster began.
@@ -72,6 +74,10 @@ impl ExplainContext<'_, '_> {
         }
         let tops: BTreeSet<ResourceId> = concerned.into_iter().map(|at| cluster.top_of(at)).collect();
         found.extend(tops.into_iter().filter_map(|top| self.agent_state(top)));
+        let down = Vec::from_iter(
+            cluster.leaves(resource).into_iter().filter(|&leaf| cluster[leaf].assigned.is_none()).map(|leaf| &cluster[leaf].id),
+        );
+        found.extend(self.schedule.avoidable_loss(&down).map(Observation::Avoidable));
         if cluster[resource].fencing_device {
             let is_stopped = !cluster.is_active(resource);
             found.extend(self.fencers(&cluster.node_order, is_stopped.then(|| cluster[resource].xml_id.as_str())));
@@ -229,7 +235,7 @@ pub(crate) fn observations_about(
     name: &str,
     chains: &[Chain],
 ) -> Vec<Observation> {
-    let schedule = crate::schedule(cib, settings);
+    let schedule = crate::analysis::careful::decide(cib, settings, Policy::of(cib));
     let context = ExplainContext::of(&schedule);
     context.resource(name).map(|resource| context.observations(resource, chains)).unwrap_or_default()
 }

@@ -58,6 +58,13 @@ pub fn add_precautions(run: &mut SchedulerState<'_>) {
             }
         }
     }
+    for resource in run.cluster.resources.ids() {
+        let Some(pin) = run.precautions.pins.get(&run[resource].id) else { continue };
+        let others = run.cluster.node_order.iter().copied().filter(|&node| !pin.nodes.contains(&run[node].name));
+        // A remote node may still become available while its connection is placed.
+        let others = Vec::from_iter(others.filter(|&node| run[node].is_available() || run[node].is_remote_kind()));
+        add_precaution(run, BanReason::Pinned, resource, &others);
+    }
     let absent: Vec<NodeId> = run.precautions.absent_remotes.iter().filter_map(|name| run.cluster.node_named(name)).collect();
     if !absent.is_empty() {
         absent.iter().for_each(|&node| run[node].probes = false);

@@ -87,15 +87,13 @@ fn complete(old: &mut LogEntry, new: LogEntry) {
 
 /// An action without a result isn't running any more if the cluster has gone on without it.
 fn give_up_unfinished(entries: &mut [LogEntry]) {
-    let (mut moved, mut ended, mut touched, mut fenced) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+    let (mut moved, mut touched, mut fenced) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     for LogEntry { node, event, .. } in entries.iter_mut().rev() {
         match event {
             LogEvent::Membership { .. } => drop(moved.insert(node.clone())),
-            LogEvent::Ended { transition } => drop(ended.insert(transition.clone())),
             LogEvent::Operation(operation) => {
                 let has_successor = !touched.insert((node.clone(), operation.resource.clone()));
-                let is_over =
-                    has_successor || moved.contains(node) || operation.transition.as_ref().is_some_and(|id| ended.contains(id));
+                let is_over = has_successor || moved.contains(node);
                 if operation.result == Ending::Running && is_over {
                     operation.result = Ending::Unknown;
                 }
@@ -106,7 +104,8 @@ fn give_up_unfinished(entries: &mut [LogEntry]) {
                 }
                 fenced.insert(node.clone());
             }
-            LogEvent::Planned { .. } => {}
+            // An agent may outlast its transition.
+            LogEvent::Planned { .. } | LogEvent::Ended { .. } => {}
         }
     }
 }
@@ -132,6 +131,8 @@ mod tests {
     fn an_outcome_is_unknown_only_if_the_node_is_gone_and_no_log_has_it() {
         let begun = || start(10, Ending::Running, false);
         assert_eq!(merged([begun(), begun()]), [begun()]);
+        let ended = || LogEntry { event: LogEvent::Ended { transition: "1:run".to_owned() }, ..lost(11) };
+        assert_eq!(merged([begun(), ended()]), [begun(), ended()]);
         assert_eq!(merged([begun(), lost(12), begun(), lost(13)]), [start(10, Ending::Unknown, false), lost(12)]);
         assert_eq!(merged([begun(), lost(12), start(11, Ending::Done, true)]), [start(10, Ending::Done, true), lost(12)]);
     }

@@ -37,8 +37,10 @@ pub(in crate::report::history) fn add_downtimes<'e>(
     actions: impl IntoIterator<Item = &'e LogEntry>,
     down_since: impl Fn(&str) -> Option<i64>,
 ) {
-    let ends: BTreeMap<(String, Act), i64> =
-        actions.into_iter().filter_map(|entry| entry.step().map(|step| ((step.subject, step.act), entry.end()))).collect();
+    let ends: BTreeMap<(String, Act, String), i64> = actions
+        .into_iter()
+        .filter_map(|entry| entry.step().map(|step| ((step.subject, step.act, step.node), entry.end())))
+        .collect();
     for effect in &mut outcome.effects {
         let act = match effect.kind {
             EffectKind::Switch | EffectKind::Promote | EffectKind::PromoteAgain => Act::Promote,
@@ -46,7 +48,13 @@ pub(in crate::report::history) fn add_downtimes<'e>(
             _ => continue,
         };
         let since = effect.resources.iter().filter_map(|name| down_since(name)).min();
-        let until = effect.resources.iter().filter_map(|name| ends.get(&(name.clone(), act))).max();
+        let until = effect
+            .resources
+            .iter()
+            .flat_map(|name| effect.to.iter().filter_map(|node| ends.get(&(name.clone(), act, node.clone()))))
+            .max();
+        // A first start is no return from an interruption that another instance has had later.
+        let since = since.filter(|since| effect.kind != EffectKind::Start || until > Some(since));
         // The times come from the clocks of several nodes.
         effect.downtime_s = since.zip(until).map(|(since, until)| u64::try_from(until.saturating_sub(since)).unwrap_or(0));
     }

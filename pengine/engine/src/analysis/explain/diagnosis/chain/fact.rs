@@ -177,6 +177,8 @@ pub enum Fact {
     NoRecord { resource: String, nodes: Vec<String> },
     /// The resource should run, and doesn't yet. `node` is that of an instance.
     NotRunning { resource: String, node: Option<String> },
+    /// The actions of these resources wait for each other. `resource` is the first of them.
+    OrderingLoop { resource: String, members: Vec<String> },
     /// A clone has more instances than `clone-max` allows.
     TooManyInstances { resource: String, most: u32 },
     /// No recurring monitor would notice a failure of the resource. In a promotable clone, that holds for one `role`.
@@ -246,6 +248,7 @@ impl Fact {
             | Self::Unfinished { resource, .. }
             | Self::NoRecord { resource, .. }
             | Self::NotRunning { resource, .. }
+            | Self::OrderingLoop { resource, .. }
             | Self::TooManyInstances { resource, .. }
             | Self::Unmonitored { resource, .. }
             | Self::Location { resource, .. }

@@ -55,6 +55,16 @@ pub fn chains(cib: &Cib, settings: &Settings, subjects: &[Subject<'_>]) -> Resul
     subjects.iter().map(of_subject).collect()
 }
 
+/// Why some resources are not on some nodes, with one plan. Unknown names have no causes.
+#[cfg(feature = "check")]
+pub(crate) fn chains_against(cib: &Cib, settings: &Settings, places: &[(&str, &str)]) -> Vec<Chain> {
+    let settings = with_causes(settings);
+    let schedule = decide(cib, &settings, Policy::of(cib));
+    let context = ExplainContext::of(&schedule);
+    let known = places.iter().filter_map(|(resource, node)| context.resource(resource).ok().zip(context.node(node).ok()));
+    known.flat_map(|(resource, node)| context.chains_against(resource, &[node])).collect()
+}
+
 impl ExplainContext<'_, '_> {
     fn chains_of_plan(&self) -> Vec<Chain> {
         let cluster = &self.run.cluster;

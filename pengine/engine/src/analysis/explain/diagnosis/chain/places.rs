@@ -5,6 +5,7 @@ use super::super::super::{ContributionNote, PlacementReason, Relation};
 use super::super::{MainCause, NodeObstacle, Obstacle};
 use super::Fact;
 use super::search::{Contest, Leads, Question, Tie};
+use crate::analysis::attribute_sources::sources_of;
 use crate::cib::Score;
 use crate::model::{BanReason, Cause, Contribution, LocationId, NodeId, ResourceId, Role, ShutdownLock, this_with};
 
@@ -49,6 +50,17 @@ impl ExplainContext<'_, '_> {
         }
         let mut bans = self.bans(resource, node);
         bans.retain(|ban| !(is_excluded && is_absence(ban)));
+        // The scheduler never looks at the room on a node that a pin has closed. Any other ban says more than a pin, too.
+        let is_pin =
+            |ban: &Contribution| matches!(ban.cause, Cause::Location(id) if cluster[id].precaution == Some(BanReason::Pinned));
+        if bans.iter().any(|ban| !is_pin(ban) && !matches!(ban.cause, Cause::Colocation { .. })) {
+            bans.retain(|ban| !is_pin(ban));
+        } else if cluster[resource].assigned.is_none()
+            && cluster.counts_capacities()
+            && self.missing_capacity(resource, node).is_some()
+        {
+            bans.iter_mut().filter(|ban| is_pin(ban)).for_each(|ban| ban.cause = Cause::Utilization);
+        }
         if !bans.is_empty() {
             bans.iter().for_each(|&ban| self.blame(contest, ban, leads));
             // Others avoid a node for the sake of a resource that is banned there. That is no second cause.
@@ -143,7 +155,17 @@ impl ExplainContext<'_, '_> {
             Cause::Location(id) if cluster[id].is_health => {
                 leads.facts.extend(self.health(if part.score.is_negative() { node } else { rather.unwrap_or(node) }))
             }
-            Cause::Location(id) => leads.fact(self.location_fact(id, node, rather.filter(|_| !part.score.is_minus_infinite()))),
+            Cause::Location(id) => {
+                leads.fact(self.location_fact(id, node, rather.filter(|_| !part.score.is_minus_infinite())));
+                // An attribute may be missing only because its agent doesn't run.
+                let missing =
+                    self.location(&cluster[id], part.score, node).tests.into_iter().filter(|test| test.actual.is_none());
+                let sources = missing
+                    .flat_map(|test| sources_of(self.run.cib, &test.attribute))
+                    .filter_map(|name| self.resource(name).ok());
+                let stopped = sources.filter(|&source| !cluster.is_active(cluster.top_of(source)));
+                stopped.flat_map(|source| cluster.leaves(source)).take(1).for_each(|leaf| leads.ask(Question::State(leaf)));
+            }
             Cause::Ticket(id) => leads.facts.extend(self.missing_ticket(id)),
             Cause::Colocation { via, with } => self.blame_colocation(contest, via, with, leads),
             Cause::Utilization => {

@@ -1,5 +1,7 @@
 //! Why a primitive changes or doesn't run: its settings, its own state, and which further questions to ask.
 
+use std::collections::BTreeSet;
+
 use super::super::super::Verdict;
 use super::super::super::context::ExplainContext;
 use super::super::{MainCause, Obstacle, SettingNote, SettingPlace};
@@ -7,8 +9,9 @@ use super::search::{Contest, Leads, Question, Tie};
 use super::{Chain, Effect, Fact, Rule};
 use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::record::OUTDATED;
+use crate::analysis::stuck::loop_before;
 use crate::cib::{NoQuorumPolicy, Score};
-use crate::model::{ActionKey, MultipleActive, NodeId, Reason, ResourceId, Role, Task};
+use crate::model::{ActionKey, BanReason, MultipleActive, NodeId, Reason, ResourceId, Role, Task};
 
 impl ExplainContext<'_, '_> {
     /// Whether the plan changes a primitive, or wants to.
@@ -102,8 +105,30 @@ impl ExplainContext<'_, '_> {
         nodes
     }
 
+    /// The migrations from a primitive's node that were refused.
+    fn refusals(&self, leaf: ResourceId, leads: &mut Leads) {
+        let cluster = &self.run.cluster;
+        for (id, ban) in cluster.locations.iter().filter(|(_, ban)| ban.precaution == Some(BanReason::RefusedMigration)) {
+            if cluster.active_nodes(ban.resource) == cluster[leaf].active_on {
+                ban.nodes.iter().for_each(|&(node, _)| leads.fact(self.location_fact(id, node, None)));
+            }
+        }
+    }
+
+    fn ordering_loop(&self, leaf: ResourceId) -> Option<Fact> {
+        let run = self.run;
+        let actions = run[leaf].actions.iter().find_map(|&action| loop_before(&self.stuck, action))?;
+        let tops = actions.into_iter().filter_map(|action| run[action].resource).map(|part| run.cluster.outermost_of(part));
+        let members = Vec::from_iter(BTreeSet::from_iter(tops.map(|top| run[top].xml_id.clone())));
+        Some(Fact::OrderingLoop { resource: members.first()?.clone(), members })
+    }
+
     /// The settings and failures of a primitive that count on all nodes.
     pub(super) fn state_facts(&self, leaf: ResourceId, leads: &mut Leads) {
+        if self.run.precautions.unmovable.contains(&self.run[leaf].xml_id) {
+            return self.refusals(leaf, leads);
+        }
+        self.ordering_loop(leaf).into_iter().for_each(|fact| leads.fact(fact));
         let (cluster, resource) = (&self.run.cluster, &self.run[leaf]);
         if let Some(cause) = self.cause_for_all(leaf) {
             leads.fact(Fact::Decision { cause });
@@ -156,6 +181,7 @@ impl ExplainContext<'_, '_> {
     fn for_owner(&self, leaf: ResourceId, cause: MainCause) -> MainCause {
         let owner = |setting: &Option<SettingNote>| match setting {
             Some(SettingNote { place: SettingPlace::Resource { id }, .. }) => id.clone(),
+            Some(SettingNote { place: SettingPlace::Template { .. }, .. }) => self.run[leaf].xml_id.clone(),
             _ => self.run[self.run.cluster.top_of(leaf)].xml_id.clone(),
         };
         match cause {

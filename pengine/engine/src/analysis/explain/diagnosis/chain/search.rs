@@ -140,6 +140,12 @@ impl<'x, 's, 'c> Search<'x, 's, 'c> {
         if self.found.is_empty() {
             fallbacks.into_iter().take(self.most).for_each(|(fact, at)| self.note(fact.into(), at));
         }
+        // Which of two equal nodes a part would get doesn't matter while something is disabled.
+        if self.found.iter().any(|chain| matches!(chain.fact, Fact::Decision { cause: MainCause::TargetRole { .. } })) {
+            self.found.retain(|chain| {
+                chain.path.is_empty() || !matches!(chain.fact, Fact::Decision { cause: MainCause::Scores { .. } })
+            });
+        }
         // That a resource has yet to start says less than what is in its way.
         self.found.sort_by_key(|chain| matches!(chain.fact, Fact::NoRecord { .. } | Fact::NotRunning { .. }));
         self.found

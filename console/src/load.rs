@@ -1,0 +1,113 @@
+//! How full each node is, and the live migrations that would even that out.
+
+use std::collections::BTreeSet;
+
+use axum::Router;
+use axum::extract::State;
+use axum::response::Redirect;
+use axum::routing::get;
+use maud::{Markup, html};
+use pengine::careful::{Rebalance, RebalanceError};
+use pengine::{Cib, Settings, Snapshot, Utilization};
+use pengine_controller::rebalance_change;
+use serde::Deserialize;
+
+use crate::access::{Posted, Visitor, WithToken};
+use crate::app::{App, Shared};
+use crate::change::collect;
+use crate::clock::now;
+use crate::cluster::in_background;
+use crate::layout::{page, token_field};
+use crate::links::{LOAD, node_path};
+use crate::problem::Problem;
+use crate::session::{Draft, Rights, Secret, Session};
+
+pub(crate) fn routes() -> Router<Shared> {
+    Router::new().route(LOAD, get(show).post(rebalance))
+}
+
+#[derive(Debug, Deserialize)]
+struct Request {
+    #[serde(default)]
+    token: Secret,
+    most_moves: usize,
+}
+
+impl WithToken for Request {
+    fn token(&self) -> &Secret {
+        &self.token
+    }
+}
+
+async fn read(
+    app: &App,
+    session: &Session,
+    most_moves: usize,
+) -> Result<(Utilization, Result<Rebalance, RebalanceError>), Problem> {
+    let (text, _) = app.cluster.document(&session.user).await?;
+    in_background(move || {
+        let cib = Cib::parse(text).map_err(|error| Problem::Internal(error.to_string()))?;
+        let settings = Settings { now: now(), ..Settings::default() };
+        Ok((Snapshot::read(&cib, &settings).utilization(), Rebalance::plan(&cib, &settings, most_moves)))
+    })
+    .await?
+}
+
+async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Markup, Problem> {
+    let (utilization, plan) = read(&app, &session, usize::MAX).await?;
+    let content = html! {
+        h1 { "Load" }
+        (table(&utilization))
+        @for migration in &utilization.migrations {
+            p { (migration.resource) " is migrating from " (migration.from) " to " (migration.to) ", and counts on both nodes." }
+        }
+        @if app.cluster.is_changeable() {
+            h2 { "Rebalance" }
+            @match plan {
+                Ok(plan) => (offer(&session, &plan)),
+                Err(error) => p { "The cluster can't be rebalanced, because " (error) "." },
+            }
+        }
+    };
+    Ok(page(&session, "/", "Load", &content))
+}
+
+fn table(Utilization { loads, .. }: &Utilization) -> Markup {
+    let capacities = BTreeSet::from_iter(loads.values().flat_map(|loads| loads.keys()));
+    html! {
+        table hidden[loads.is_empty()] {
+            thead { tr { th scope="col" { "Node" } @for name in &capacities { th scope="col" { (name) } } } }
+            tbody {
+                @for (node, loads) in loads {
+                    tr {
+                        th scope="row" { a href=(node_path(node)) { (node) } }
+                        @for &name in &capacities {
+                            td { @if let Some(load) = loads.get(name) { meter value=(load.used) max=(load.total) aria-hidden="true" {} " " (load) } }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn offer(session: &Session, plan: &Rebalance) -> Markup {
+    html! {
+        p { (plan) }
+        ul { @for relocation in &plan.moves { li { (relocation.resource) " from " (relocation.from) " to " (relocation.to) } } }
+        @if !plan.moves.is_empty() && session.user.rights != Rights::Look {
+            form method="post" action=(LOAD) {
+                (token_field(session))
+                label { "Migrations at most " input type="number" name="most_moves" required min="1" value=(plan.moves.len()); }
+                " " button { "Rebalance …" }
+            }
+        }
+    }
+}
+
+async fn rebalance(State(app): State<Shared>, Posted(session, form): Posted<Request>) -> Result<Redirect, Problem> {
+    // The page says why there is nothing to do any more.
+    let plan = read(&app, &session, form.most_moves).await?.1.ok().filter(|plan| !plan.moves.is_empty());
+    let draft = |plan| Draft { label: "Rebalance the cluster".to_owned(), change: rebalance_change(&plan), edited: None };
+    Ok(plan.map_or_else(|| Redirect::to(LOAD), |plan| collect(&session, draft(plan))))
+}

@@ -1,0 +1,136 @@
+//! How resources compete for nodes: by their needs, and by colocations that keep them apart.
+
+use std::sync::Arc;
+
+use crate::cib::{PlacementStrategy, Score};
+use crate::model::{Cluster, Colocation, NodeId, ResourceId, Role, SchedulerState, amount};
+
+/// The scores of the primitives before colocations and capacities count. A negative score stands for all that forbids a node.
+#[derive(Debug)]
+pub struct OwnScores {
+    nodes: usize,
+    rows: Vec<Score>,
+}
+
+impl OwnScores {
+    /// None if the resources don't compete.
+    pub fn of(cluster: &Cluster) -> Option<Arc<Self>> {
+        if !cluster.counts_capacities() && !cluster.colocations.iter().any(|(_, colocation)| colocation.keeps_apart()) {
+            return None;
+        }
+        let nodes = cluster.nodes.len();
+        let mut rows = vec![Score::MINUS_INFINITY; nodes * cluster.resources.len()];
+        for (id, _) in
+            cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && resource.next_role != Role::Stopped)
+        {
+            cluster.allowed[id].iter().for_each(|(node, entry)| rows[id.index() * nodes + node.index()] = entry.score);
+        }
+        Some(Arc::new(Self { nodes, rows }))
+    }
+}
+
+impl Colocation {
+    /// Whether it is about nodes themselves, and about all roles.
+    pub fn is_plain(&self) -> bool {
+        self.attribute == "#uname" && self.dependent_role.is_none() && self.primary_role.is_none()
+    }
+
+    /// Whether its dependent must share the node of its primary.
+    pub fn keeps_together(&self) -> bool {
+        self.score == Score::INFINITY && self.is_plain()
+    }
+
+    /// Whether its resources must never share a node.
+    pub fn keeps_apart(&self) -> bool {
+        self.score.is_minus_infinite() && self.is_plain()
+    }
+}
+
+impl Cluster {
+    pub fn counts_capacities(&self) -> bool {
+        self.options.placement_strategy != PlacementStrategy::Default
+    }
+
+    /// What a primitive needs of the capacities that count.
+    pub fn needs(&self, leaf: ResourceId) -> impl Iterator<Item = (&str, i64)> {
+        let values = self[leaf].utilization.iter().filter(|_| self.counts_capacities());
+        values.map(|(name, text)| (name.as_str(), i64::from(amount(text)))).filter(|&(_, need)| need > 0)
+    }
+
+    /// What the resources that are assigned so far leave of a capacity.
+    pub fn room(&self, node: NodeId, capacity: &str) -> i64 {
+        self[node].utilization.get(capacity).map_or(0, |text| amount(text).into())
+    }
+
+    /// The primitives at the other ends of some colocations of a primitive, or of what it is in.
+    pub fn colocated(&self, leaf: ResourceId, is_meant: fn(&Colocation) -> bool) -> impl Iterator<Item = ResourceId> {
+        let others = self.ancestry(leaf).flat_map(move |own| {
+            let colocations = self[own].this_with.iter().chain(&self[own].with_this).map(|&id| &self[id]);
+            colocations.filter(move |at| is_meant(at)).map(move |at| if at.dependent == own { at.primary } else { at.dependent })
+        });
+        others.flat_map(|other| self.leaves(other))
+    }
+
+    /// The primitives that must never share a node with one.
+    pub fn partners(&self, leaf: ResourceId) -> impl Iterator<Item = ResourceId> {
+        self.colocated(leaf, Colocation::keeps_apart)
+    }
+
+    /// Whether a resource is a configured primitive outside of clones and bundles, and no connection.
+    pub fn is_single(&self, id: ResourceId) -> bool {
+        let (resource, top) = (&self[id], &self[self.outermost_of(id)]);
+        resource.is_primitive() && !resource.removed && !resource.is_connection && (top.is_primitive() || top.is_group())
+    }
+
+    /// The node on which a primitive serves its users.
+    pub fn healthy_node(&self, leaf: ResourceId) -> Option<NodeId> {
+        let [node] = self[leaf].active_on[..] else { return None };
+        (!self[leaf].failed && self[node].is_online_clean()).then_some(node)
+    }
+
+    /// The target of a live migration that has begun. It lasts until the source is cleaned up.
+    pub fn migration_target(&self, leaf: ResourceId) -> Option<NodeId> {
+        let resource = Some(&self[leaf]).filter(|resource| !resource.failed)?;
+        let arrived = || self.healthy_node(leaf).filter(|_| !resource.dangling_sources.is_empty());
+        let begun = || resource.pending.as_ref().filter(|pending| self[pending.node].is_online_clean())?.target;
+        resource
+            .partial_migration
+            .or(resource.aborted_migration)
+            .map(|migration| migration.target)
+            .or_else(begun)
+            .or_else(arrived)
+    }
+}
+
+impl SchedulerState<'_> {
+    /// The score of a primitive on a node that it could run on if it were alone.
+    pub fn own_score(&self, leaf: ResourceId, node: NodeId) -> Option<Score> {
+        let own = self.own_scores.as_ref().filter(|_| self[node].is_available())?;
+        own.rows.get(leaf.index() * own.nodes + node.index()).copied().filter(|score| !score.is_negative())
+    }
+
+    fn competes(&self, leaf: ResourceId) -> bool {
+        let cluster = &self.cluster;
+        cluster.is_single(leaf)
+            && self[leaf].managed
+            && (cluster.needs(leaf).next().is_some() || cluster.partners(leaf).next().is_some())
+    }
+
+    /// Whether other resources may be the reason why a primitive has got no node.
+    pub fn is_crowded_out(&self, leaf: ResourceId) -> bool {
+        self.own_scores.is_some()
+            && self[leaf].assigned.is_none()
+            && self.competes(leaf)
+            && self.cluster.nodes.ids().any(|node| self.own_score(leaf, node).is_some())
+    }
+
+    /// Whether they may be the reason why a healthy primitive has lost its node.
+    pub fn is_displaced(&self, leaf: ResourceId) -> bool {
+        self.cluster.healthy_node(leaf).is_some_and(|home| {
+            self[leaf].assigned != Some(home)
+                && self.own_score(leaf, home).is_some()
+                && self.cluster.allowed[leaf].score(home).is_none_or(Score::is_negative)
+                && self.competes(leaf)
+        })
+    }
+}
