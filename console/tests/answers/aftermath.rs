@@ -43,7 +43,12 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, found: &mut Findings
     if !story.event.failed_nodes().is_empty() {
         let history = unfolded(&run("pengine history"));
         let incidents = Vec::from_iter(history.iter().filter_map(|line| Some(line.split_once("Incident: ")?.1)));
-        found.require(!history.iter().any(|line| line.contains("outcome unknown")), "1 history", || history.join("\n"));
+        // The second of two nodes may fail while it takes over from the first.
+        let names_loss =
+            |line: &str| story.event.failed_nodes().iter().any(|node| line.contains(&format!("Then {node} was lost")));
+        found.require(history.iter().all(|line| !line.contains("outcome unknown") || names_loss(line)), "1 history", || {
+            history.join("\n")
+        });
         story.judge_outages(subject, "1 history", &incidents.join(" "), found);
     }
 }

@@ -16,7 +16,7 @@ pub const REBALANCE: &str = "pengine-rebalance";
 /// A node that is full has this load.
 const FULL: i64 = 10_000;
 /// A difference of loads up to this one is not worth a migration.
-const TOLERANCE: i64 = FULL / 20;
+const TOLERANCE: i64 = 8 * FULL / 100;
 
 /// The live migrations that even out the load.
 #[derive(Debug, Clone, PartialEq, Eq)]
