@@ -9,7 +9,7 @@ use super::service::configuration;
 #[test]
 fn a_node_that_returns_is_filled_on_request() {
     let text = "node 4: dave utilization memory=32\nnode 5: erin attributes standby=on utilization memory=32\n\
-        property placement-strategy=balanced\nrsc_defaults resource-stickiness=1 allow-migrate=true\n\
+        property placement: placement-strategy=balanced\nrsc_defaults resource-stickiness=1 allow-migrate=true\n\
         primitive x Dummy utilization memory=8\nprimitive y Dummy utilization memory=8";
     in_browser(&configuration(text), async |page, cluster| {
         cluster.enter(page).await;
