@@ -11,7 +11,6 @@ use pengine::cib::{
 };
 use pengine_control::{Client, Reply, Request};
 use pengine_testing::expected::{accepts_changes, compare_with_file, difference};
-use pengine_testing::wait_for;
 
 use crate::practice::Cluster;
 
@@ -35,12 +34,8 @@ fn run(command: &str, cluster: Option<&Cluster>) -> String {
 
 fn practice(path: &str) -> Cluster {
     let cluster = Cluster::of(&fs::read_to_string(root().join(path)).unwrap());
-    wait_until_idle(&cluster);
+    cluster.wait_until_idle();
     cluster
-}
-
-fn wait_until_idle(cluster: &Cluster) {
-    wait_for("an idle cluster", || run("status --output-as=json", Some(cluster)).contains(r#""idle""#).then_some(()));
 }
 
 /// A page with the present output of each command in its `console` blocks. A comment before a block may name a practice cluster.
@@ -53,7 +48,7 @@ fn with_outputs(page: &str) -> String {
         }
         if let Some(command) = command {
             text += &run(command, cluster.as_ref());
-            cluster.iter().for_each(wait_until_idle);
+            cluster.iter().for_each(Cluster::wait_until_idle);
         } else if let Some(path) = line.strip_prefix("<!-- practice: ").and_then(|rest| rest.strip_suffix(" -->")) {
             cluster = Some(practice(path));
         } else if line == "```console" {

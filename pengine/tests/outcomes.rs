@@ -62,7 +62,7 @@ fn a_failed_audit_names_a_command() {
 
 #[test]
 fn no_override_begins_or_ends_in_silence() {
-    let cluster = Cluster::of(SHOP);
+    let cluster = Cluster::running(SHOP);
     let load = format!("configure load replace {}", cluster.directory.path().join("cluster.crm").display());
     expect(&cluster, "node standby oak --wait", 0, "oak is now in standby");
     expect(&cluster, &format!("{load} --dry-run"), 0, "This would end the standby of oak");
@@ -157,7 +157,7 @@ fn an_audit_says_that_a_loss_is_avoidable() {
 
 #[test]
 fn a_host_that_returns_is_filled_on_request() {
-    let cluster = Cluster::of(
+    let cluster = Cluster::running(
         "node a utilization memory=32\nnode b attributes standby=on utilization memory=32\n\
          property fencing-enabled=false placement-strategy=balanced\nrsc_defaults resource-stickiness=1 allow-migrate=true\n\
          primitive x Dummy utilization memory=8\nprimitive y Dummy utilization memory=8\n",
@@ -173,7 +173,7 @@ fn a_host_that_returns_is_filled_on_request() {
 
 #[test]
 fn a_dry_run_names_a_swap() {
-    let cluster = Cluster::of(
+    let cluster = Cluster::running(
         "node a utilization memory=32\nnode b utilization memory=32\n\
          property fencing-enabled=false placement-strategy=balanced\nrsc_defaults resource-stickiness=1 allow-migrate=true\n\
          primitive x Dummy utilization memory=24\nprimitive y Dummy utilization memory=24\n",
@@ -196,11 +196,11 @@ fn a_group_migrates_to_make_room_before_anything_restarts() {
 fn a_detour_is_part_of_the_plan() {
     let guests = "primitive x Dummy utilization memory=24\nprimitive y Dummy utilization memory=24\n\
         location l1 x 50: a\nlocation l2 y 50: b\nlocation l3 y -inf: c";
-    expect(&Cluster::of(&format!("{HOSTS}{guests}")), "resource move x b --wait", 0, "x migrated from a to b");
+    expect(&Cluster::running(&format!("{HOSTS}{guests}")), "resource move x b --wait", 0, "x migrated from a to b");
 }
 
 #[test]
 fn a_wait_reports_a_failed_migration() {
-    let cluster = Cluster::of(&format!("{HOSTS}primitive x Dummy params practice-fails=migrate_to"));
+    let cluster = Cluster::running(&format!("{HOSTS}primitive x Dummy params practice-fails=migrate_to"));
     expect(&cluster, "node standby a --wait", 1, "the change is saved, but");
 }

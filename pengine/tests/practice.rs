@@ -31,6 +31,18 @@ impl Cluster {
         cluster
     }
 
+    /// The same, once it has started its resources.
+    pub fn running(configuration: &str) -> Self {
+        let cluster = Self::of(configuration);
+        cluster.wait_until_idle();
+        cluster
+    }
+
+    pub fn wait_until_idle(&self) {
+        let status = || String::from_utf8(self.run("status --output-as=json").stdout).unwrap();
+        wait_for("an idle cluster", || status().contains(r#""idle""#).then_some(()));
+    }
+
     /// Runs `pengine`. It finds only the agents that a test has put into the directory.
     pub fn run(&self, line: &str) -> Output {
         let root = self.directory.path();
