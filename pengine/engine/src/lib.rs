@@ -105,6 +105,6 @@ pub mod history {
     // The programs of this project share the action log. It is no part of the API.
     #[doc(hidden)]
     pub use crate::report::history::{
-        ActionLog, Actions, Clues, Ending, Incident, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Loss, Passage,
+        ActionLog, Actions, Clues, Ending, Incident, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage,
     };
 }

@@ -22,7 +22,7 @@ def steps(site):
 
     boots = [site.run(name, BOOT) for name in ["bob", "dave"]]
     result = site.run("alice", f"{ROLL} --node bob --node dave --reboot -- hostname")
-    site.expect("worker: down for" in result and "(2 interruptions)" in result, result)
+    site.expect("worker was interrupted 2 times" in result, result)
     site.expect(not {site.run(name, BOOT) for name in ["bob", "dave"]} & set(boots), "not all nodes have rebooted")
     site.run("dave", ON_DAVE)
     # An upgrade of corosync restarts the daemon through which the roll sees the cluster.

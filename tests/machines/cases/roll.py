@@ -98,7 +98,7 @@ def whole_roll(site):
     site.wait_for("alice", "! pengine status | grep 'a roll is working'", 200)
     site.wait_for("bob", "journalctl --unit pengine-roll | grep 'is complete'")
     result = site.run("bob", f"sleep 1; {ROLL} --reboot -- {PATCH}")
-    site.expect("No new roll" in result and "db: not promoted for" in result and "server: down for" in result, result)
+    site.expect("No new roll" in result and "The primary of db was" in result and " web " in result, result)
     site.expect(sorted(lines(site, "patched")) == ALL, f"patched: {lines(site, 'patched')}")
     site.expect(not {site.run(name, BOOT) for name in ALL} & set(boots), "not all nodes have rebooted")
     switches = len(actions(site, "promote")) - promotions

@@ -106,7 +106,9 @@ fn effect_sentences(mut effects: Vec<&Effect>, tense: Tense) -> Vec<String> {
         followers.retain(|follower| follower.name != switch.name);
     }
     let mut sentences = Vec::new();
-    for of_kind in effects.chunk_by(|one, next| (one.kind, one.is_old) == (next.kind, next.is_old)) {
+    for of_kind in
+        effects.chunk_by(|one, next| (one.kind, one.is_old, one.interruptions) == (next.kind, next.is_old, next.interruptions))
+    {
         let mut sorted = of_kind.to_vec();
         sorted.sort_by_key(|&effect| (&effect.from, &effect.to));
         let by_place: Vec<&[&Effect]> = sorted.chunk_by(|one, next| has_same_nodes(one, next)).collect();
@@ -136,6 +138,10 @@ fn clause(alike: &[&Effect], has_places: bool, tense: Tense) -> String {
         if has_places && !nodes.is_empty() { format!(" {word} {}", listed(&names(nodes))) } else { String::new() }
     };
     if let Some((&least, &most)) = times.as_ref().and_then(|times| times.iter().min().zip(times.iter().max())) {
+        if let Some(count) = first.interruptions {
+            let (verb, bound) = (if is_plural { "were" } else { "was" }, if least == most && most > 0 { "" } else { "at most " });
+            return format!("{subject} {verb} interrupted {count} times, for {bound}{} in all", duration_text(most.max(1)));
+        }
         let time = format!("{} {}", if least == most && most > 0 { "after" } else { "within" }, duration_text(most.max(1)));
         return format!("{subject} {} back{} {time}", if is_plural { "were" } else { "was" }, place("on", &first.to));
     }

@@ -64,7 +64,7 @@ impl Roll<'_> {
         let (site, record) = (self.site, &mut self.record);
         let rest = site.patience.rest(&site.steering)?;
         let losses = site.log(record.began).losses(&record.first, record.began, &rest.cib, &rest.settings);
-        let text = text::result(record, losses.as_deref());
+        let text = text::result(record, losses.as_ref());
         record.report = Some(Report { ended: real_now(), text: text.clone(), is_unseen });
         self.lock.save(record)?;
         print_line(&text)

@@ -1,6 +1,6 @@
 //! The plan, the state and the result of a roll, for people.
 
-use pengine::history::Loss;
+use pengine::outcome::{Outcome, Tense};
 use pengine::report::fold_long_lines;
 use pengine::roll::Turn;
 use pengine::shell_word;
@@ -54,11 +54,11 @@ pub(super) fn state(record: &Record, nodes: &[NodeStatus]) -> String {
 }
 
 /// `losses` is missing if the cluster has not logged its actions.
-pub(super) fn result(record: &Record, losses: Option<&[Loss]>) -> String {
+pub(super) fn result(record: &Record, losses: Option<&Outcome>) -> String {
     let downtime = match losses {
         None => "The downtimes are unknown, because the nodes have no log of their actions for the whole time.".to_owned(),
-        Some([]) => "No resource was interrupted.".to_owned(),
-        Some(losses) => format!("These resources were interrupted since it began:{}", items(losses.iter().map(Loss::to_string))),
+        Some(losses) if losses.effects.is_empty() => "No resource was interrupted.".to_owned(),
+        Some(losses) => losses.to_text(Tense::Past),
     };
-    format!("The roll is complete on {}. {downtime}", record.done.join(", "))
+    fold_long_lines(&format!("The roll is complete on {}. {downtime}", record.done.join(", ")))
 }

@@ -55,6 +55,8 @@ impl Groups {
                     name: group.clone(),
                     resources: members.iter().map(|member| member.name.clone()).collect(),
                     is_auxiliary: members.iter().all(|member| member.is_auxiliary),
+                    downtime_s: members.iter().filter_map(|member| member.downtime_s).max(),
+                    interruptions: members.iter().filter_map(|member| member.interruptions).max(),
                     ..first.clone()
                 }),
                 _ => joined.extend(members),

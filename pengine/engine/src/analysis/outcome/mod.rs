@@ -6,6 +6,7 @@ mod overrides;
 mod state;
 mod step;
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 pub use groups::Groups;
@@ -69,6 +70,9 @@ pub struct Effect {
     pub is_auxiliary: bool,
     /// For how long it was down, in seconds, if that was measured.
     pub downtime_s: Option<u64>,
+    /// The number of interruptions that this time is the sum of, if there were several.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub interruptions: Option<usize>,
 }
 
 /// What becomes of a resource, the most urgent first.
@@ -126,7 +130,17 @@ impl Effect {
     #[must_use]
     pub fn new(kind: EffectKind, primitive: &str) -> Self {
         let (name, resources) = (primitive.to_owned(), vec![primitive.to_owned()]);
-        Self { kind, name, resources, from: Vec::new(), to: Vec::new(), is_old: false, is_auxiliary: false, downtime_s: None }
+        Self {
+            kind,
+            name,
+            resources,
+            from: Vec::new(),
+            to: Vec::new(),
+            is_old: false,
+            is_auxiliary: false,
+            downtime_s: None,
+            interruptions: None,
+        }
     }
 }
 
@@ -135,7 +149,9 @@ impl Outcome {
     #[must_use]
     pub fn ranked(self, groups: &Groups) -> Self {
         let mut effects = groups.join(self.effects);
-        effects.sort_by_key(|effect| (effect.is_auxiliary, effect.kind, effect.is_old, effect.resources.len() == 1));
+        effects.sort_by_key(|effect| {
+            (effect.is_auxiliary, effect.kind, effect.is_old, Reverse(effect.interruptions), effect.resources.len() == 1)
+        });
         Self { effects, ..self }
     }
 

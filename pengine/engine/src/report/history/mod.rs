@@ -29,7 +29,7 @@ pub use decision::{Decision, Decisions, Selection};
 pub use details::{DecisionDetails, TransitionDetails};
 pub use entry::{History, HistoryEntry};
 pub use incident::Incident;
-pub use log::{ActionLog, Actions, Clues, Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Loss, Passage};
+pub use log::{ActionLog, Actions, Clues, Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
 pub use moment::{Moment, PlannedChange};
 pub use request::Requested;
 pub use timeline::Timeline;

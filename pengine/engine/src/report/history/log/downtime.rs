@@ -1,12 +1,12 @@
 //! Adds up for how long services were really down, and finds out how long their operations take.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 
 use super::{ActionLog, Ending, LogEntry, LogEvent, LoggedOperation, Passage};
 use crate::analysis::audit::roll::Survey;
 use crate::analysis::audit::{Premises, service_of};
-use crate::analysis::interruption::{Interruption, InterruptionKind, Measurement};
+use crate::analysis::interruption::{InterruptionKind, Measurement};
+use crate::analysis::outcome::{Effect, EffectKind, Groups, Outcome};
 use crate::cib::Cib;
 use crate::model::Settings;
 use crate::read::history::matching::base_name;
@@ -14,16 +14,6 @@ use crate::schedule::Snapshot;
 
 /// The operations that change what runs, in the order that they have in a transition.
 const OPERATIONS: [&str; 6] = ["monitor", "demote", "migrate_from", "stop", "start", "promote"];
-
-/// What the users of a service have lost in a span of time.
-#[derive(Debug, Clone, PartialEq, Eq)]
-#[doc(hidden)]
-pub struct Loss {
-    /// The service, with the sum of all its interruptions. That has no duration if the logs don't tell the whole story.
-    total: Interruption,
-    times: usize,
-    is_over: bool,
-}
 
 /// Follows the nodes on which a service serves its users.
 struct Replay {
@@ -57,7 +47,7 @@ impl ActionLog {
     /// What the services of a survey have lost between its time and the present CIB. Those that have lost nothing are left out. There is no
     /// answer if the logs don't reach back that far.
     #[must_use]
-    pub fn losses(&self, before: &Survey, since: i64, cib: &Cib, settings: &Settings) -> Option<Vec<Loss>> {
+    pub fn losses(&self, before: &Survey, since: i64, cib: &Cib, settings: &Settings) -> Option<Outcome> {
         self.entries.first().filter(|first| first.time <= since)?;
         let cluster = Snapshot::read(cib, settings).run.cluster;
         let primitives = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive());
@@ -80,9 +70,9 @@ impl ActionLog {
         let loss = |(service, replay): (&str, Replay)| {
             let now = after.services.get(service)?;
             let present = if replay.kind == InterruptionKind::Demoted { &now.primaries } else { &now.nodes };
-            replay.into_loss(service, present, settings.now)
+            replay.into_effect(service, present)
         };
-        Some(replays.into_iter().filter_map(loss).collect())
+        Some(Outcome { effects: replays.into_iter().filter_map(loss).collect(), ..Outcome::default() }.ranked(&Groups::of(cib)))
     }
 
     /// Times have whole seconds and come from several clocks, so they can't order the operations of one transition.
@@ -136,24 +126,24 @@ impl Replay {
         self.total_ms = self.total_ms.saturating_add(u64::try_from(length).unwrap_or(0));
     }
 
-    /// `present` are the nodes that the replay should have come to.
-    fn into_loss(mut self, service: &str, present: &BTreeSet<String>, now: i64) -> Option<Loss> {
-        self.count_until(now.saturating_mul(1000));
-        let is_known = self.nodes == *present;
-        let duration_ms = is_known.then_some(self.total_ms);
-        let total = Interruption { resource: service.to_owned(), kind: self.kind, duration_ms, is_complete: true };
-        (self.times > 0 || !is_known).then_some(Loss { total, times: self.times, is_over: !present.is_empty() })
-    }
-}
-
-impl fmt::Display for Loss {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let service = &self.total.resource;
-        let Some(time) = self.total.to_text() else {
-            return write!(out, "{service}: unknown, because the logs lack some of its actions");
+    /// `present` are the nodes that the replay should have come to. If it hasn't, the logs lack some actions.
+    fn into_effect(self, service: &str, present: &BTreeSet<String>) -> Option<Effect> {
+        let [missing, unknown, back] = match self.kind {
+            InterruptionKind::Demoted => [EffectKind::NoPrimary, EffectKind::MaybeNoPrimary, EffectKind::PromoteAgain],
+            _ => [EffectKind::Down, EffectKind::MaybeDown, EffectKind::Restart],
         };
-        let times = if self.times == 1 { "1 interruption".to_owned() } else { format!("{} interruptions", self.times) };
-        write!(out, "{service}: {time} ({times}{})", if self.is_over { "" } else { ", not over yet" })
+        if present.is_empty() {
+            return Some(Effect::new(missing, service));
+        }
+        if self.nodes != *present {
+            return Some(Effect::new(unknown, service));
+        }
+        (self.times > 0).then(|| Effect {
+            to: Vec::from_iter(self.nodes),
+            downtime_s: Some(self.total_ms.saturating_add(500) / 1000),
+            interruptions: Some(self.times).filter(|&times| times > 1),
+            ..Effect::new(back, service)
+        })
     }
 }
 
@@ -189,7 +179,7 @@ mod tests {
         };
         let before = Survey::of(&running_on("a"), &settings, &Premises::default());
         let losses = ActionLog::of(steps.iter().map(entry)).losses(&before, 10, &running_on("b"), &settings);
-        losses.map(|losses| losses.iter().map(Loss::to_string).collect())
+        losses.map(|losses| losses.sentences(crate::report::outcome::Tense::Past))
     }
 
     const EARLIER: (i64, u32, &str, &str, u64) = (1, 1, "start", "a", 0);
@@ -198,13 +188,13 @@ mod tests {
     fn a_service_is_down_from_the_beginning_of_its_stop_to_the_end_of_its_start() {
         let moves =
             [(20, 2, "stop", "a", 2000), (22, 2, "start", "b", 3000), (40, 3, "stop", "b", 0), (40, 3, "start", "b", 1000)];
-        assert_eq!(losses(&[&[EARLIER], &moves[..]].concat()).unwrap(), ["web: down for about 6 s (2 interruptions)"]);
+        assert_eq!(losses(&[&[EARLIER], &moves[..]].concat()).unwrap(), ["web was interrupted 2 times, for 6 s in all."]);
     }
 
     #[test]
     fn a_clock_that_is_behind_hides_no_interruption() {
         let found = losses(&[EARLIER, (19, 2, "start", "b", 10), (20, 2, "stop", "a", 10)]);
-        assert_eq!(found.unwrap(), ["web: down for less than 1 s (1 interruption)"]);
+        assert_eq!(found.unwrap(), ["web was back on b within 1 s."]);
     }
 
     #[test]
@@ -214,7 +204,7 @@ mod tests {
 
     #[test]
     fn a_gap_in_the_logs_is_not_taken_for_uptime() {
-        assert_eq!(losses(&[EARLIER]).unwrap(), ["web: unknown, because the logs lack some of its actions"]);
+        assert_eq!(losses(&[EARLIER]).unwrap(), ["web may have been down."]);
         assert_eq!(losses(&[(20, 2, "stop", "a", 0), (20, 2, "start", "b", 0)]), None);
     }
 }

@@ -8,7 +8,6 @@ mod text;
 
 use std::collections::BTreeMap;
 
-pub use downtime::Loss;
 pub use entry::{Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
 pub(super) use outcome::add_downtimes;
 pub use text::{Actions, Clues};
