@@ -3,6 +3,7 @@
 //! `PENGINE_ANSWERS` is the number of random clusters, and `PENGINE_CASE` chooses clusters by their names, with commas between them.
 
 mod aftermath;
+mod embedder;
 mod live;
 mod predictions;
 mod reading;

@@ -1,13 +1,11 @@
 //! The same question, every command: each prediction of a failure or a change agrees with what the cluster then does.
 
 use fastrand::Rng;
-use pengine::Cib;
-use pengine::config::Config;
-use pengine_controller::simulated_agents::Agents;
-use pengine_controller::{Change, Controller, Time};
+use pengine_controller::Change;
 use pengine_practice::Places;
 use serde_json::{Value, json};
 
+use super::embedder::Embedder;
 use super::reading::{first_line, list, named, names, outages, paragraph};
 use super::subjects::Names;
 use super::{Findings, LeftOut, Live, Subject};
@@ -266,39 +264,20 @@ fn judge_audit(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, 
 
 fn judge_preview(subject: &Subject, story: &Story, found: &mut Findings) {
     let Some((_, change)) = story.event.change() else { return };
-    // An embedder's agents set no attributes, so its preview can't know what the stop of ping leads to.
-    let is_ping =
-        |name: &String| subject.elements("primitive").any(|at| at.id() == Some(name) && at.attr("type") == Some("ping"));
-    if matches!(&story.event, Event::Stop(name) if is_ping(name)) {
-        return;
-    }
     // The library refuses configurations with errors, which a daemon may inherit.
-    let Some(controller) = settled_controller(&subject.cib, &subject.nodes()) else { return };
+    let Some(mut embedder) = Embedder::start(&subject.cib, &subject.nodes()) else { return };
     let places = |status: &pengine_controller::Status| -> Places {
         let nodes = |name| {
             status.running_on(name).into_iter().map(|node| (node.to_owned(), status.promoted_on(name).contains(&node))).collect()
         };
         story.before.keys().map(|name| (name.clone(), nodes(name))).collect()
     };
-    found.compare("1 library", &places(&controller.status()), &story.before);
-    found.compare("1 preview", &places(&controller.preview(&change).unwrap().status), &story.after);
-}
-
-fn settled_controller(cib: &Cib, nodes: &[String]) -> Option<Controller> {
-    let mut now = Time::from_secs(std::time::UNIX_EPOCH.elapsed().unwrap().as_secs());
-    let (mut controller, mut agents) = (Controller::new(&Config::from_cib(cib).ok()?, now).ok()?, Agents::default());
-    controller.handle(now, pengine_controller::Event::members(nodes, true)).unwrap();
-    for _ in 0..500 {
-        let jobs = Vec::from_iter(std::iter::from_fn(|| controller.poll_job()));
-        let outcomes = Vec::from_iter(jobs.iter().map(|job| agents.act(job)));
-        jobs.iter().flat_map(|job| agents.update_attributes(job)).for_each(|update| controller.handle(now, update).unwrap());
-        jobs.iter().zip(outcomes).for_each(|(job, outcome)| controller.finish(now, job.id(), outcome).unwrap());
-        agents.end_dampening(&controller).into_iter().for_each(|update| controller.handle(now, update).unwrap());
-        if controller.is_settled() {
-            break;
-        }
-        now += std::time::Duration::from_millis(100);
-        controller.handle(now, pengine_controller::Event::Tick).unwrap();
+    found.compare("1 library", &places(&embedder.controller.status()), &story.before);
+    let said = places(&embedder.controller.preview(&change).unwrap().status);
+    // A preview assumes that attributes stay as they are. Each change of one leads to a new plan, which may break a tie differently.
+    let has_held_attributes = embedder.apply_with_fixed_attributes(change);
+    found.compare("1 preview", &said, &places(&embedder.controller.status()));
+    if !has_held_attributes {
+        found.compare("1 preview and practice", &said, &story.after);
     }
-    Some(controller)
 }

@@ -27,6 +27,7 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, fo
     // Nobody repairs anything here.
     commands.retain(|(_, result)| !result.starts_with("after "));
     let Some((command, result)) = chance.choice(commands) else { return Ok(()) };
+    let command = if text.contains("needs --force") { command.replace(" &&", " --force &&") + " --force" } else { command };
     let made = live.program.run(&command);
     let after = live.settle()?;
     let details = || format!("{question}: {command} -> {result}\n  {}  {before:?}\n  {after:?}", made.errors);

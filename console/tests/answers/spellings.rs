@@ -67,7 +67,9 @@ pub fn judge(subject: &Subject, chance: &mut Rng, found: &mut Findings) {
     found.compare(&format!("{who} causes"), &said.1, &expected.1);
     // Further resources are load, which decides between nodes that are equally good.
     let nodes = if spelling == Unrelated { subject.nodes() } else { Vec::new() };
-    let without_node = |command: String| nodes.iter().find_map(|node| command.strip_suffix(node)).unwrap_or(&command).to_owned();
+    let without_node = |command: String| {
+        Vec::from_iter(command.split([' ', '.']).filter(|word| nodes.iter().all(|node| node != word))).join(" ")
+    };
     let [said, expected] = [said.2, expected.2].map(|commands| Vec::from_iter(commands.into_iter().map(without_node)));
     found.compare(&format!("{who} remedies"), &said, &expected);
 }

@@ -4,6 +4,13 @@
 use std::collections::BTreeSet;
 
 use super::{Plan, PlanStep, Precedence, StepWork, Verb};
+use crate::model::{ActionId, ResourceId, SchedulerState, Task};
+
+/// The start of the group that a primitive is in. If that waits for fencing, so does the stop of the group, and with it that of each member.
+pub(crate) fn starts_of_group<'r>(run: &'r SchedulerState<'_>, member: ResourceId) -> impl Iterator<Item = ActionId> + 'r {
+    let group = run[member].parent.filter(|&parent| run[parent].is_group());
+    group.into_iter().flat_map(|group| &run[group].actions).copied().filter(|&action| run[action].task == Task::Start)
+}
 
 impl Plan {
     /// These orderings. A node that shuts down doesn't wait.

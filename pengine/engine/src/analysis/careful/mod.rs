@@ -22,6 +22,7 @@ mod step;
 mod surplus_primaries;
 
 pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed_promotion};
+pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
 pub use placement::Relocation;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};

@@ -68,7 +68,7 @@ impl Candidate {
             kind: self.kind.max(other.kind),
             measure: Measure::Several { measures },
             condition: self.condition.or(other.condition),
-            topic: format!("{} {}", self.topic, other.topic),
+            topic: format!("{} {}", (&self.topic).min(&other.topic), (&self.topic).max(&other.topic)),
         }
     }
 }

@@ -204,12 +204,17 @@ fn of_constraint(ties: &Ties<'_>, constraint: ElementRef<'_>) -> Vec<Candidate> 
             }
             "score" | "operation" => part.attr(option.name).is_some(),
             _ if part.child("resource_set").is_some() => matches!(option.name, "influence" | "symmetrical" | "kind"),
-            "role" | "rsc-role" | "with-rsc-role" => has_roles && part.child("rule").is_none(),
+            "rsc-role" => part.attr("rsc").is_some_and(|name| ties.is_promotable(name)),
+            "with-rsc-role" => part.attr("with-rsc").is_some_and(|name| ties.is_promotable(name)),
+            "role" => has_roles && part.child("rule").is_none(),
             // An order of a start and a stop is another constraint, and often a loop.
             "first-action" | "then-action"
                 if is_down(value) != is_down(part.attr(option.name).or(part.attr("first-action")).unwrap_or_default()) =>
             {
                 false
+            }
+            "first-action" | "then-action" if matches!(value, "promote" | "demote") => {
+                part.attr(option.name.trim_end_matches("-action")).is_some_and(|name| ties.is_promotable(name))
             }
             _ => has_roles || !matches!(value, "promote" | "demote"),
         };

@@ -197,7 +197,9 @@ impl Trials<'_> {
     /// Tries a candidate, unless its setting has a good value already. Returns whether it changes the course without being enough.
     fn consider(&self, bench: Bench<'_>, candidate: &Candidate, hits: &mut Vec<Hit>, effort: &mut Effort) -> bool {
         let known = hits.iter().position(|hit| hit.candidate.topic == candidate.topic);
-        if known.is_some_and(|at| hits[at].is_harmless() && hits[at].solution.also.is_empty()) {
+        // Another value is no better for leaving more resources down.
+        let only_starts = |hit: &Hit| hit.solution.also.iter().all(|effect| matches!(effect, SideEffect::Start { .. }));
+        if known.is_some_and(|at| hits[at].is_harmless() && only_starts(&hits[at])) {
             return false;
         }
         effort.tried += 1;

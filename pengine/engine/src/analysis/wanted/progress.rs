@@ -6,6 +6,7 @@ use rustc_hash::FxHashMap;
 
 use super::{Hindrance, Restraint, Wanted};
 use crate::analysis::blocked::Blocker;
+use crate::analysis::careful::starts_of_group;
 use crate::analysis::explain::ExplainContext;
 use crate::analysis::stuck::Stuck;
 use crate::cib::Score;
@@ -100,8 +101,9 @@ impl<'s, 'c> Progress<'s, 'c> {
             // Our controller also lets a stop wait for fencing if the start has to.
             // The same holds for a demotion and the promotion of another instance.
             let tied = if task == Task::Demote { run.cluster.leaves(run.cluster.top_of(id)) } else { vec![id] };
-            let mut actions = tied.iter().flat_map(|&instance| &run[instance].actions);
-            let waits = is_idle || actions.any(|action| self.after_fencing.contains_key(action));
+            let of_group = starts_of_group(run, id).filter(|_| self.circumstances.is_careful);
+            let mut actions = tied.iter().flat_map(|&instance| &run[instance].actions).copied().chain(of_group);
+            let waits = is_idle || actions.any(|action| self.after_fencing.contains_key(&action));
             return self.fencing().filter(|_| fencing_fails && waits).or(is_idle.then_some(Hindrance::Postponed));
         }
         if self.lacks_quorum(id) && matches!(task, Task::Start | Task::Promote) {

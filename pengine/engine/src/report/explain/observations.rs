@@ -39,6 +39,11 @@ impl Observation {
                     two_node, a node that has restarted corosync also waits until it has seen the other one (wait_for_all).";
                 (text.to_owned(), Vec::new(), None)
             }
+            Self::RefusesChanges => {
+                let text = "The cluster runs without quorum (no-quorum-policy=ignore). Until it has quorum again, a change of the \
+                    configuration needs --force, and can be lost when the other nodes return.";
+                (text.to_owned(), Vec::new(), None)
+            }
             Self::LostToken { node, may_be_daemon: true } => {
                 let text = format!(
                     "Either pengined has exited on {node} and has not returned in time, or corosync has had no answer from {node} within \
@@ -125,6 +130,7 @@ impl Observation {
                     ),
                 ]
             }
+            Self::RefusesChanges => Vec::new(),
             Self::NoQuorumAlone => {
                 vec!["check the votes and flags with 'corosync-quorumtool -s'. For the future, set two_node: 1, or add a quorum device".to_owned()]
             }
@@ -201,6 +207,7 @@ impl serde::Serialize for Observation {
             Self::Avoidable(_) => "avoidable_loss",
             Self::NoWatchdog => "no_watchdog",
             Self::WaitsForAll { .. } => "wait_for_all",
+            Self::RefusesChanges => "refuses_changes",
             Self::NoQuorumAlone => "no_quorum_alone",
             Self::LostToken { .. } => "lost_token",
             Self::Interrupted { .. } => "interrupted",

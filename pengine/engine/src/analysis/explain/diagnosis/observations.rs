@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::super::context::ExplainContext;
 use super::{Chain, Fact, FailureNote, NodeEvent};
 use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_state_attribute, state_reading};
-use crate::analysis::careful::{AvoidableLoss, Policy};
+use crate::analysis::careful::{AvoidableLoss, Policy, is_of_pengined};
 use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
@@ -26,6 +26,8 @@ pub(crate) enum Observation {
     WaitsForAll { absent: Vec<String> },
     /// One of two nodes has lost the quorum with the other.
     NoQuorumAlone,
+    /// `pengined` goes on without quorum, but refuses changes of the configuration.
+    RefusesChanges,
     /// Corosync has lost a node. Under `pengined`, the CIB looks the same if only the node's daemon has exited.
     LostToken { node: String, may_be_daemon: bool },
     /// A node was lost in the middle of an operation.
@@ -139,7 +141,9 @@ impl ExplainContext<'_, '_> {
         let mut found = Vec::from_iter(lacks_watchdog(cib, &cluster.options).then_some(Observation::NoWatchdog));
         if has_no_coordinator(cib) {
             found.insert(0, Observation::NoCoordinator);
-        } else if !cluster.has_quorum && cluster.options.no_quorum_policy != crate::cib::NoQuorumPolicy::Ignore {
+        } else if !cluster.has_quorum && cluster.options.no_quorum_policy == crate::cib::NoQuorumPolicy::Ignore {
+            found.extend(is_of_pengined(cib).then_some(Observation::RefusesChanges));
+        } else if !cluster.has_quorum {
             let members = || cluster.node_order.iter().filter(|&&node| !cluster[node].is_remote_kind());
             let (all, online) = (members().count(), members().filter(|&&node| cluster[node].online).count());
             let absent: Vec<String> = never_joined(cib, cluster).into_iter().map(|node| self.node_name(node)).collect();

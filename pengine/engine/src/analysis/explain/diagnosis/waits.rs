@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashSet;
 
 use crate::analysis::blocked::{BlockedChange, Blocker};
-use crate::analysis::careful::Policy;
+use crate::analysis::careful::{Policy, starts_of_group};
 use crate::analysis::fencing::{FenceSetup, callers};
 use crate::cib::is_true;
 use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
@@ -82,9 +82,16 @@ impl ExplainContext<'_, '_> {
         let steps: Vec<ActionId> =
             leaves.iter().flat_map(|&leaf| &run[leaf].actions).copied().filter(|&id| self.is_step(id)).collect();
         let earlier = self.earlier_actions(&steps);
+        let is_held = !steps.is_empty() && Policy::of(run.cib) == Policy::Careful;
+        let of_groups = leaves.iter().filter(|_| is_held).flat_map(|&leaf| starts_of_group(run, leaf));
+        let before_groups =
+            self.earlier_actions(&Vec::from_iter(of_groups.filter(|&start| self.schedule.is_in_transition(start))));
         let fences = |node: &NodeId| {
             let is_there = leaves.iter().any(|&leaf| run[leaf].active_on.contains(node) && run[leaf].needs_fencing());
-            run[*node].unclean && self.fencing_of(*node).is_some_and(|action| is_there || earlier.contains(&action))
+            run[*node].unclean
+                && self
+                    .fencing_of(*node)
+                    .is_some_and(|action| is_there || earlier.contains(&action) || before_groups.contains(&action))
         };
         let mut waits = self.fencing_waits(run.cluster.node_order.iter().copied().filter(fences).collect());
         let stopped = leaves.iter().filter(|&&leaf| !run.cluster.is_active(leaf) && run[leaf].assigned.is_some());
