@@ -40,8 +40,8 @@ impl Observation {
                 (text.to_owned(), Vec::new(), None)
             }
             Self::RefusesChanges => {
-                let text = "The cluster runs without quorum (no-quorum-policy=ignore). Until it has quorum again, a change of the \
-                    configuration needs --force, and can be lost when the other nodes return.";
+                let text = "Until the cluster has quorum again, a change of the configuration needs --force, and can be lost when the \
+                    other nodes return.";
                 (text.to_owned(), Vec::new(), None)
             }
             Self::LostToken { node, may_be_daemon: true } => {

@@ -9,7 +9,7 @@ use crate::analysis::careful::{AvoidableLoss, Policy, is_of_pengined};
 use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
-use crate::cib::{ConfiguredResource, ElementRef};
+use crate::cib::{ConfiguredResource, ElementRef, NoQuorumPolicy};
 use crate::model::{Cluster, NodeId, ResourceId, Role};
 use crate::read::history::matching::base_name;
 
@@ -139,11 +139,11 @@ impl ExplainContext<'_, '_> {
     fn of_cluster(&self) -> Vec<Observation> {
         let (cib, cluster) = (self.run.cib, &self.run.cluster);
         let mut found = Vec::from_iter(lacks_watchdog(cib, &cluster.options).then_some(Observation::NoWatchdog));
+        let goes_on = matches!(cluster.options.no_quorum_policy, NoQuorumPolicy::Ignore | NoQuorumPolicy::Freeze);
+        found.extend((!cluster.has_quorum && goes_on && is_of_pengined(cib)).then_some(Observation::RefusesChanges));
         if has_no_coordinator(cib) {
             found.insert(0, Observation::NoCoordinator);
-        } else if !cluster.has_quorum && cluster.options.no_quorum_policy == crate::cib::NoQuorumPolicy::Ignore {
-            found.extend(is_of_pengined(cib).then_some(Observation::RefusesChanges));
-        } else if !cluster.has_quorum {
+        } else if !cluster.has_quorum && cluster.options.no_quorum_policy != NoQuorumPolicy::Ignore {
             let members = || cluster.node_order.iter().filter(|&&node| !cluster[node].is_remote_kind());
             let (all, online) = (members().count(), members().filter(|&&node| cluster[node].online).count());
             let absent: Vec<String> = never_joined(cib, cluster).into_iter().map(|node| self.node_name(node)).collect();
