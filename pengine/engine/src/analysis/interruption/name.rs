@@ -20,3 +20,11 @@ impl<'t> ActionName<'t> {
         Some(Self { resource, operation })
     }
 }
+
+/// The resource of a notification, and the name that the action log has for it, such as `pre-promote`.
+pub(super) fn notification_of(action: &GraphAction) -> Option<(&str, String)> {
+    let key = action.attribute("internal_operation_key").or_else(|| action.attribute("operation_key"))?;
+    let (first, about) = key.strip_suffix("_0")?.rsplit_once("_notify_")?;
+    let (resource, phase) = first.rsplit_once('_')?;
+    Some((resource, format!("{phase}-{about}")))
+}

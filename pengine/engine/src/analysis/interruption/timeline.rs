@@ -1,7 +1,7 @@
 //! Estimates when each action of a transition begins and ends.
 
 use super::durations::Durations;
-use super::name::ActionName;
+use super::name::{ActionName, notification_of};
 use crate::transition::{ElementKind, GraphAction, Transition};
 
 /// A moment, in milliseconds after the beginning of the transition.
@@ -62,6 +62,10 @@ fn duration(action: &GraphAction, durations: &Durations<'_>) -> Option<u64> {
         ElementKind::Cluster => Some(0),
         // These call no agent.
         ElementKind::Resource if matches!(action.attribute("operation"), Some("cancel" | "delete")) => Some(0),
+        ElementKind::Resource if action.attribute("operation") == Some("notify") => {
+            let (resource, name) = notification_of(action)?;
+            durations.get(resource, &name, action.attribute("on_node")?)
+        }
         ElementKind::Resource => {
             let name = ActionName::of(action)?;
             durations.get(name.resource, name.operation, action.attribute("on_node")?)

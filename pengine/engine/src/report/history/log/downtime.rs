@@ -30,9 +30,10 @@ impl ActionLog {
     pub fn measurements(&self) -> Vec<Measurement> {
         let mut latest = BTreeMap::new();
         for entry in &self.entries {
-            if let Some(LoggedOperation { resource, operation, result: Ending::Done, took_ms: Some(ms), .. }) = entry.operation()
+            if let Some(LoggedOperation { resource, operation, notification, result: Ending::Done, took_ms: Some(ms), .. }) =
+                entry.operation()
             {
-                latest.insert((base_name(resource), operation, &entry.node), *ms);
+                latest.insert((base_name(resource), notification.as_ref().unwrap_or(operation), &entry.node), *ms);
             }
         }
         let measurement = |((resource, operation, node), ms): ((&str, &String, &String), u64)| Measurement {
