@@ -143,3 +143,17 @@ tests:
       - {series: 'pengine_coordinator{job="pengine",instance="n4",host="n4"}', values: 0x40}
     promql_expr_test:
       - {expr: *firing, eval_time: 9m, exp_samples: [{labels: '{alertname="ClusterDaemonDown",severity="warning",instance="n3"}', value: 1}]}
+
+  - name: a fencing loop and an unfit replica alert once each, under their own names
+    interval: 15s
+    input_series:
+      - {series: 'pengine_node_fencing_loop{instance="n1",node="n3"}', values: 1x20}
+      - {series: 'pengine_resource_redundancy_lost{instance="n1",resource="db"}', values: 1x20}
+      - {series: 'pengine_problem{instance="n1",kind="other",subject="n3",severity="warning"}', values: 1x20}
+      - {series: 'pengine_problem{instance="n1",kind="other",subject="db",severity="warning"}', values: 1x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="ClusterFencingLoop",severity="critical",node="n3"}', value: 1}
+          - {labels: '{alertname="ClusterRedundancyLost",severity="warning",resource="db"}', value: 1}

@@ -67,6 +67,21 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is offline"
           description: "Run 'pengine explain {{ $labels.node }}' on another node. A node in standby or maintenance doesn't alert."
+      - alert: ClusterFencingLoop
+        expr: max without (instance) (last_over_time(pengine_node_fencing_loop[1m])) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.node }} is fenced again and again for the same failed stop"
+          description: "Run 'pengine status' on another node. It names the resource, and the way out."
+      - alert: ClusterRedundancyLost
+        expr: max without (instance) (last_over_time(pengine_resource_redundancy_lost[1m]) unless on (job, instance) pengine:minority) == 1
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.resource }} has a replica that can't take over, or none that could"
+          description: "Run 'pengine status' on a node of the cluster. It names the nodes, and the reason."
       # The severity is that of the metric. What the rules above report is left out.
       - alert: ClusterProblem
         expr: |
@@ -74,6 +89,13 @@ groups:
           unless ignoring (kind, severity) max without (resource, node) (
             label_replace(pengine:resource_outage == 1, "subject", "$1", "resource", "(.*)")
             or label_replace(pengine:node_unclean == 1, "subject", "$1", "node", "(.*)")
+          )
+          unless ignoring (severity) max without (instance, resource, node) (
+            label_replace(
+              label_replace(last_over_time(pengine_resource_redundancy_lost[1m]), "subject", "$1", "resource", "(.*)")
+              or label_replace(last_over_time(pengine_node_fencing_loop[1m]), "subject", "$1", "node", "(.*)"),
+              "kind", "other", "", ""
+            )
           )
         for: 3m
         annotations:

@@ -168,6 +168,26 @@ fn a_replica_that_cannot_take_over_is_noted() {
     expect(&cluster, "status", 0, "no replica of db can take over now");
 }
 
+/// NODE-73: a replica gets time to catch up.
+#[test]
+fn a_replica_that_stays_unfit_is_a_problem() {
+    let cluster = cluster(
+        "node c\nprimitive db ocf:pacemaker:Stateful\nclone dbs db meta promotable=true\nlocation home dbs role=Promoted 100: a",
+    );
+    let much_later = || {
+        let file = cluster.directory.path().join("later.xml");
+        std::fs::write(&file, cluster.text("cib query").replace("last-rc-change=\"1", "last-rc-change=\"")).unwrap();
+        format!("status {}", file.display())
+    };
+    expect(&cluster, "node attribute set b master-db -1000 --lifetime=reboot --wait", 0, "");
+    expect(&cluster, "status", 0, "no problems");
+    expect(&cluster, &much_later(), 0, "Problems:\n  * the replica of db on b can't take over");
+    expect(&cluster, "node standby c --wait", 0, "");
+    expect(&cluster, &much_later(), 0, "Problems:\n  * no replica of db can take over now");
+    expect(&cluster, "node attribute set b db-repair copying --lifetime=reboot", 0, "");
+    expect(&cluster, "status", 0, "on b can't take over\n      why: copying");
+}
+
 #[test]
 fn an_interruption_that_waits_for_fencing_is_refused() {
     let cluster = Cluster::of(&format!(

@@ -8,7 +8,7 @@ use pengine::cib::{ElementRef, makes_node};
 use pengine::report::document::PrimitiveStatus;
 
 use super::context::Context;
-use super::document::base_name;
+use super::document::{Document, base_name};
 
 impl Context {
     /// The active instances of some primitives, as a configuration would see the present state.
@@ -21,7 +21,7 @@ impl Context {
             active.retain(|instance| primitives.contains(base_name(&instance.name)));
             active
         };
-        let alone = self.part_with(primitives, configuration).map(read);
+        let alone = self.document.part_with(primitives, configuration).map(read);
         // What a failure leads to depends on whether another resource gets the node fenced.
         let alone = alone.filter(|found| found.iter().all(|instance| !instance.failed && !instance.blocked));
         alone.unwrap_or_else(|| read(self.document.with_configuration(configuration)))
@@ -31,11 +31,13 @@ impl Context {
     pub fn present_instances_of(&self, primitives: &BTreeSet<&str>) -> Vec<PrimitiveStatus> {
         self.instances_of(primitives, self.document.cib())
     }
+}
 
+impl Document {
     /// The present state and a configuration, with only some primitives and their groups and clones. None if these refer to other
     /// resources, or if nodes depend on resources.
-    pub fn part_with(&self, primitives: &BTreeSet<&str>, configuration: &Cib) -> Option<Cib> {
-        let present = self.document.cib();
+    pub(crate) fn part_with(&self, primitives: &BTreeSet<&str>, configuration: &Cib) -> Option<Cib> {
+        let present = self.cib();
         let other = (!std::ptr::eq(configuration, present)).then_some(configuration);
         let tops = || [present].into_iter().chain(other).filter_map(Cib::resources).flat_map(ElementRef::children);
         if tops().flat_map(ElementRef::descendants).any(makes_node) {
@@ -45,7 +47,7 @@ impl Context {
         for top in tops().filter(|&top| parts(top).any(|id| primitives.contains(id))) {
             related.extend(parts(top));
         }
-        let part = self.document.part_with_configuration(configuration, &related);
+        let part = self.part_with_configuration(configuration, &related);
         let has_references = part.root().child("configuration")?.descendants().any(|element| element.attr("id-ref").is_some());
         (!has_references).then_some(part)
     }

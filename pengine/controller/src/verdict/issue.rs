@@ -121,10 +121,24 @@ pub enum IssueKind {
         resource: String,
         banned_from: Vec<String>,
     },
-    /// The agent has ruled out the promotion of the replicas on these nodes, and there are no others.
-    OutdatedReplicas {
+    /// No replica could take over from the only primary. The agent doesn't offer those on the `outdated` nodes.
+    NoCandidate {
         resource: String,
-        nodes: Vec<String>,
+        outdated: Vec<String>,
+        offline: Vec<String>,
+        out_of_service: Vec<String>,
+    },
+    /// A replica could not take over, although it has had time to catch up.
+    UnfitReplica {
+        resource: String,
+        node: String,
+    },
+    /// A node was fenced so many times in a row, because the stop of one resource has failed.
+    FencingLoop {
+        node: String,
+        resource: String,
+        times: usize,
+        is_switched_off: bool,
     },
     /// A fail count bans a resource from this node, and no failed operation shows that.
     BannedByFailCount {
@@ -309,7 +323,8 @@ impl Issue {
             | Kind::RepeatedActions { resource, .. }
             | Kind::Unsupported { resource, .. }
             | Kind::NoFailover { resource, .. }
-            | Kind::OutdatedReplicas { resource, .. }
+            | Kind::NoCandidate { resource, .. }
+            | Kind::UnfitReplica { resource, .. }
             | Kind::BannedByFailCount { resource, .. }
             | Kind::MayNeedRepair { resource, .. }
             | Kind::PassedOver { resource, .. }
@@ -331,6 +346,7 @@ impl Issue {
             | Kind::ConfigurationSetAside { node, .. }
             | Kind::Rolling { node, .. }
             | Kind::CannotLeave { node }
+            | Kind::FencingLoop { node, .. }
             | Kind::FailedAlert { node, .. }
             | Kind::NodeMaintenance { node }
             | Kind::BundleNodeMaintenance { node, .. }

@@ -8,7 +8,7 @@ use pengine::config::CALLER_DEVICE;
 use pengine::explain::{Chain, Fact, Subject, chains};
 use pengine::fencing::FenceSetup;
 use pengine::report::document::{ClusterStatus, NodeStatus, NodeType, PrimitiveStatus, ResourceStatus};
-use pengine::wanted::{Assessment, Circumstances, Hindrance, Shortfall, Wanted};
+use pengine::wanted::{Assessment, Circumstances, Hindrance, Redundancy, Shortfall, Wanted};
 use pengine::{Cib, Settings, Snapshot, Utilization, base_name};
 
 use super::{Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, levels, outage, replicas};
@@ -21,11 +21,13 @@ const MOST_EXPLANATIONS: usize = 20;
 pub(crate) struct Reading {
     pub status: ClusterStatus,
     pub utilization: Utilization,
+    /// Only the reading of a verdict has this.
+    pub redundancy: Vec<Redundancy>,
 }
 
 impl Reading {
     pub(crate) fn of(snapshot: &mut Snapshot<'_>) -> Self {
-        Self { status: snapshot.status_with_all_failures(), utilization: snapshot.utilization() }
+        Self { status: snapshot.status_with_all_failures(), utilization: snapshot.utilization(), redundancy: Vec::new() }
     }
 }
 
@@ -53,6 +55,7 @@ impl Verdict {
             without_ticket,
             ignores_quorum,
             starting,
+            redundancy,
             ..
         } = Assessment::of_snapshot(snapshot, circumstances);
 
@@ -86,7 +89,7 @@ impl Verdict {
             issues.push(Issue::problem(IssueKind::Unmoved { resource: resource.clone(), node }, Remedy::Explain { resource }));
         }
         issues.extend(bans::leftovers(cib, settings));
-        issues.extend(replicas::outdated(status));
+        issues.extend(redundancy.iter().flat_map(|redundancy| replicas::issues(redundancy, status)));
         issues.extend(replicas::may_need_repair(cib, settings, &issues));
         issues.extend(unmanaged(status));
         issues.extend(super::set_aside::notes(cib));
@@ -103,7 +106,7 @@ impl Verdict {
         let mut verdict =
             Self { issues: Vec::new(), starting, failing: outage::failing(status), missing_votes: outage::missing_votes(status) };
         verdict.extend(issues);
-        (verdict, reading)
+        (verdict, Reading { redundancy, ..reading })
     }
 }
 

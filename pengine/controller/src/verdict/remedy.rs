@@ -71,6 +71,11 @@ pub enum Remedy {
         node: String,
     },
     RepairOrUnmanage,
+    /// Keep the cluster from looking for a resource on a node, so that the node stays up for a repair.
+    RepairUnprobed {
+        resource: String,
+        node: String,
+    },
     FreeDisk {
         node: String,
     },

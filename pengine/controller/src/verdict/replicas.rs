@@ -1,27 +1,47 @@
 //! Finds the replicas that can't take over from their primary.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use pengine::report::document::{ClusterStatus, PrimitiveStatus, Role};
-use pengine::wanted::ConfigurationView;
+use pengine::report::document::ClusterStatus;
+use pengine::wanted::{ConfigurationView, Fitness, Redundancy};
 use pengine::{Cib, Settings, base_name};
 
 use super::{Aftermath, Issue, IssueKind, Remedy};
 
-/// Only notes, because a replica that has just started has such a score until it has caught up.
-pub(super) fn outdated(status: &ClusterStatus) -> Vec<Issue> {
-    let mut clones: BTreeMap<&str, Vec<&PrimitiveStatus>> = BTreeMap::new();
-    for instance in status.primitives().into_iter().filter(|instance| instance.role > Role::Started) {
-        clones.entry(base_name(&instance.name)).or_default().push(instance);
+/// The end of the node attribute in which a program says what a replica needs. It begins with the id of the primitive.
+const REPAIR: &str = "-repair";
+
+/// What a promotable resource lacks of its redundancy. That is only a note while an administrator has chosen it, or a replica may
+/// still catch up.
+pub(super) fn issues(redundancy: &Redundancy, status: &ClusterStatus) -> Vec<Issue> {
+    let resource = || redundancy.resource.clone();
+    let explain = || Remedy::Explain { resource: resource() };
+    let mut unfit = redundancy.those(Fitness::Unfit);
+    let mut issues = Vec::new();
+    if redundancy.is_lost() {
+        let [offline, out_of_service] =
+            [Fitness::Offline, Fitness::OutOfService].map(|fitness| Vec::from_iter(redundancy.those(fitness)));
+        let catching_up = redundancy.those(Fitness::CatchingUp);
+        let is_lasting = catching_up.is_empty() && !(unfit.is_empty() && offline.is_empty());
+        let outdated = Vec::from_iter(&std::mem::take(&mut unfit) | &catching_up);
+        let what = IssueKind::NoCandidate { resource: resource(), outdated, offline, out_of_service };
+        issues.push(if is_lasting { Issue::problem(what, explain()) } else { Issue::note(what, explain()) });
     }
-    let issue = |(resource, instances): (&str, Vec<&PrimitiveStatus>)| {
-        let (primaries, replicas): (Vec<_>, Vec<_>) = instances.into_iter().partition(|instance| instance.role == Role::Promoted);
-        let nodes: Vec<String> = replicas.iter().flat_map(|replica| &replica.nodes).map(|node| node.name.clone()).collect();
-        let is_alone = primaries.len() == 1 && !nodes.is_empty() && nodes.iter().all(|node| is_ruled_out(status, resource, node));
-        let resource = is_alone.then(|| resource.to_owned())?;
-        Some(Issue::note(IssueKind::OutdatedReplicas { resource: resource.clone(), nodes }, Remedy::Explain { resource }))
-    };
-    clones.into_iter().filter_map(issue).collect()
+    for own in status.node_attributes.iter().flatten() {
+        let Some(need) = own.attributes.iter().find(|at| at.name.strip_suffix(REPAIR) == Some(&redundancy.resource)) else {
+            continue;
+        };
+        unfit.remove(&own.node);
+        let what = IssueKind::UnfitReplica { resource: resource(), node: own.node.clone() };
+        issues.push(Issue { explanation: need.value.clone(), ..Issue::problem(what, None) });
+    }
+    // Without a primary there is nothing to follow, and that is an issue of its own.
+    if !redundancy.those(Fitness::Primary).is_empty() {
+        issues.extend(
+            unfit.into_iter().map(|node| Issue::problem(IssueKind::UnfitReplica { resource: resource(), node }, explain())),
+        );
+    }
+    issues
 }
 
 /// Notes for the failed instances that stay down, where the usual cleanup may not be enough.
@@ -41,10 +61,4 @@ pub(super) fn may_need_repair(cib: &Cib, settings: &Settings, issues: &[Issue]) 
         Issue::note(IssueKind::MayNeedRepair { resource: resource.to_owned(), node: node.clone() }, None)
     };
     down.into_iter().filter(|(resource, _)| view.needs_repair_after_switchover(resource)).map(note).collect()
-}
-
-/// Whether an agent has set a negative promotion score on a node.
-fn is_ruled_out(status: &ClusterStatus, resource: &str, node: &str) -> bool {
-    let mut attributes = status.node_attributes.iter().flatten().filter(|own| own.node == node).flat_map(|own| &own.attributes);
-    attributes.any(|attribute| attribute.name.strip_prefix("master-") == Some(resource) && attribute.value.starts_with('-'))
 }

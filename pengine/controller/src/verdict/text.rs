@@ -44,6 +44,20 @@ impl Issue {
                 format!("a constraint from a move or ban command keeps it from running on {}", list(banned_from))
             }
             IssueKind::PassedOver { nodes, .. } => format!("the promotion has failed on {}", list(nodes)),
+            IssueKind::NoCandidate { outdated, offline, out_of_service, .. } => {
+                let reasons = [
+                    (outdated, "has a negative promotion score or none", "have negative promotion scores or none"),
+                    (offline, "is offline", "are offline"),
+                    (out_of_service, "is in standby or maintenance", "are in standby or maintenance"),
+                ];
+                let reasons = reasons.into_iter().filter(|(nodes, ..)| !nodes.is_empty());
+                let texts = reasons
+                    .map(|(nodes, one, several)| with_verb(&Vec::from_iter(nodes.iter().map(String::as_str)), one, several));
+                Vec::from_iter(texts).join(", and ")
+            }
+            IssueKind::UnfitReplica { .. } => {
+                "its promotion score is negative or missing, so it probably doesn't replicate".to_owned()
+            }
             IssueKind::UselessWatchdogs(watchdogs) => watchdogs.obstacle.to_string(),
             IssueKind::Reported(problem) => problem.cause.clone(),
             _ => String::new(),
@@ -73,7 +87,7 @@ impl Verdict {
         if subjects(|what| *what == IssueKind::AllStopped).is_some() {
             return Some("All resources are kept stopped (stop-all-resources).".to_owned());
         }
-        if let Some(resources) = subjects(|what| matches!(what, IssueKind::OutdatedReplicas { .. })) {
+        if let Some(resources) = subjects(|what| matches!(what, IssueKind::NoCandidate { .. })) {
             return Some(with_verb(&resources, "has no replica that could take over.", "have no replicas that could take over."));
         }
         let awaits = |what: &IssueKind| {
@@ -204,11 +218,12 @@ impl fmt::Display for IssueKind {
                 format!("{node} has left the cluster with unmanaged resources running. It is fenced as soon as they are managed again")
             }
             Self::NoFailover { resource, .. } => format!("{resource} has no node to fail over to"),
-            Self::OutdatedReplicas { resource, nodes } => format!(
-                "no replica of {resource} can take over now, because the promotion score is negative on {}. If that lasts, \
-                 check the replication",
-                list(nodes)
-            ),
+            Self::NoCandidate { resource, .. } => format!("no replica of {resource} can take over now"),
+            Self::UnfitReplica { resource, node } => format!("the replica of {resource} on {node} can't take over"),
+            Self::FencingLoop { node, resource, times, is_switched_off } => {
+                let end = if *is_switched_off { ". The cluster has switched it off" } else { "" };
+                format!("{node} is in a fencing loop: it was fenced {times} times in a row, because {resource} fails to stop there{end}")
+            }
             Self::BannedByFailCount { resource, node } => {
                 let cleanup = pengine_command(&["resource", "cleanup", resource, node]);
                 format!("{resource} is banned from {node} because of earlier failures there. Once their cause is fixed, run '{cleanup}'")
@@ -233,7 +248,7 @@ impl fmt::Display for IssueKind {
             Self::Probing => "the cluster is still probing, so a resource that is shown as stopped may be running".to_owned(),
             Self::AllStopped => "stop-all-resources is on, so the cluster keeps all resources stopped".to_owned(),
             Self::Rolling { node, origin } => {
-                format!("a roll is working on {node}, or has stopped there; 'pengine cluster roll' on {origin} continues it")
+                format!("a roll is working on {node}, or has stopped there; 'pengine cluster roll' on {origin} continues it, and --abandon on any node gives it up")
             }
             Self::ClusterMaintenance => {
                 "the cluster is in maintenance, so it doesn't start, stop or recover any resource".to_owned()
@@ -384,6 +399,11 @@ impl fmt::Display for Remedy {
             Self::ShowHistory { node } => pengine_command(&["history", "--node", node]),
             Self::AddFenceDevice { node } => {
                 format!("add a fence device for {node}; 'pengine audit' says why the present ones can't fence it")
+            }
+            Self::RepairUnprobed { resource, node } => {
+                let id = format!("repair-{resource}-on-{node}");
+                let ban = pengine_command(&["configure", "location", &id, resource, "resource-discovery=never", "-inf:", node]);
+                format!("run '{ban}', boot {node}, repair {resource} there, and then delete that constraint")
             }
             Self::ShowTickets => pengine_command(&["ticket", "list"]),
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),

@@ -8,6 +8,7 @@ mod host;
 mod queue;
 mod recurring;
 mod resumption;
+mod serving;
 #[cfg(test)]
 mod tests;
 mod tolerance;
@@ -24,6 +25,7 @@ use crate::core::{
 
 pub use crate::core::{InstanceChange, StartedInstance};
 pub use host::Host;
+pub use serving::{Service, Unavailable};
 
 use queue::{Job, Queues};
 use recurring::{ChangedResult, RecurringOperations};

@@ -60,6 +60,14 @@ impl AgentRecords {
         records
     }
 
+    /// Removes all records from a configuration that has no live cluster to take them from. Returns their list, if it had any.
+    pub fn remove(cib: &mut EditableCib) -> Option<String> {
+        let agents = Agents::of(cib);
+        let records = Vec::from_iter(pairs(cib).into_keys().filter(|record| agents.own(&record.name)));
+        records.iter().for_each(|record| restore(cib, record, None));
+        (!records.is_empty()).then(|| list(&records))
+    }
+
     /// Whether both configurations have the same records.
     #[must_use]
     pub fn is_empty(&self) -> bool {

@@ -107,6 +107,7 @@ pub const OTHER_OPTIONS: &[KnownOption] = &[
     option("cluster-infrastructure", "", Any, "The program that connects the nodes; the cluster sets this"),
     option("dc-deadtime", "20s", Interval, "How long a starting cluster waits for its other nodes"),
     option("daemon-restart-timeout", "10s", Interval, "How long pengined waits for a crashed daemon before it fences the node; 0 doesn't wait"),
+    option("fencing-loop-off", "true", Boolean, "Let pengined switch a node off when it fences it for the third time in a row for the same failed stop"),
     option("make-room", "false", Boolean, "Let pengined move healthy resources if another one would otherwise stay down"),
     option("cluster-recheck-interval", "15min", Interval, "How often the scheduler runs even if nothing has changed"),
     option("election-timeout", "2min", Interval, "How long the election of a coordinator may take"),

@@ -42,7 +42,40 @@ pub fn difference(first: &EditableCib, second: &EditableCib) -> Vec<CommandChang
 #[must_use]
 #[doc(hidden)]
 pub fn difference_hiding(first: &EditableCib, second: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
-    let texts = [first, second].map(|cib| write_hiding(cib, &WriteOptions::default(), Some(secrets)));
+    let mut changes = changes(first, second, Some(secrets));
+    // A password may also be a part of a value, such as a URL.
+    for line in changes.iter_mut().flat_map(|change| change.removed.iter_mut().chain(&mut change.added)) {
+        *line = secrets.without_embedded(line).into_owned();
+    }
+    changes
+}
+
+/// The same without regard to the order of the values in a set. An element that differs only in a secret is listed without lines.
+#[doc(hidden)]
+#[must_use]
+pub fn difference_in_settings(first: &EditableCib, second: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
+    let [first, second] = [first, second].map(with_sorted_pairs);
+    let mut shown = difference_hiding(&first, &second, secrets);
+    for change in changes(&first, &second, None) {
+        if shown.iter().all(|known| known.element != change.element) {
+            shown.push(CommandChange { removed: Vec::new(), added: Vec::new(), ..change });
+        }
+    }
+    shown
+}
+
+fn with_sorted_pairs(cib: &EditableCib) -> EditableCib {
+    let mut pairs = Vec::from_iter(cib.root().descendants().filter(|element| element.name() == "nvpair"));
+    pairs.sort_by_key(|pair| pair.attr("name"));
+    let mut sorted = cib.clone();
+    for (pair, set) in pairs.into_iter().filter_map(|pair| Some((pair, pair.parent()?))) {
+        sorted.tree_mut().move_to(pair.element_id(), set.element_id());
+    }
+    sorted
+}
+
+fn changes(first: &EditableCib, second: &EditableCib, secrets: Option<&SecretNames>) -> Vec<CommandChange> {
+    let texts = [first, second].map(|cib| write_hiding(cib, &WriteOptions::default(), secrets));
     let [mut old, new] = [0, 1].map(|at| commands(&texts[at]));
     let mut changes = Vec::new();
     for (element, lines) in &new {
@@ -58,10 +91,6 @@ pub fn difference_hiding(first: &EditableCib, second: &EditableCib, secrets: &Se
         }
     }
     changes.extend(old.iter().map(|(element, lines)| CommandChange::of(element, ChangeKind::Removed, lines, &[])));
-    // A password may also be a part of a value, such as a URL.
-    for line in changes.iter_mut().flat_map(|change| change.removed.iter_mut().chain(&mut change.added)) {
-        *line = secrets.without_embedded(line).into_owned();
-    }
     changes.sort_by(|one, other| one.element.cmp(&other.element));
     changes
 }

@@ -36,9 +36,9 @@ mod words;
 mod write;
 
 pub use dialect::Dialect;
-#[doc(hidden)]
-pub use difference::difference_hiding;
 pub use difference::{ChangeKind, CommandChange, difference};
+#[doc(hidden)]
+pub use difference::{difference_hiding, difference_in_settings};
 pub use document::{is_language, parse, put_nodes_online};
 pub use edit::{EditError, element, remove, rename, set_value, value};
 pub use error::{Choice, ErrorKind, Expected, LanguageError, Problem};

@@ -20,6 +20,7 @@ impl fmt::Display for Lack {
             LackKind::Primary => write!(out, "{service} has no primary"),
             LackKind::Instance => write!(out, "{service} has fewer instances than before"),
             LackKind::Candidate => write!(out, "a replica of {service} can't be promoted yet"),
+            LackKind::Successor => write!(out, "{service} has no replica that could take over"),
         }
     }
 }
@@ -34,6 +35,9 @@ impl Turn {
             }
             Obstacle::Meanwhile(Lack { service, kind: LackKind::Primary }) => {
                 format!("{service} would have no primary while {node} is away")
+            }
+            Obstacle::Meanwhile(Lack { service, kind: LackKind::Successor }) => {
+                format!("{service} would have no working replica while {node} is away, which blocks synchronous commits")
             }
             Obstacle::Meanwhile(Lack { service, .. }) => format!("{service} has nowhere else to run while {node} is away"),
             Obstacle::Afterwards(Lack { service, kind: LackKind::Primary }) => {

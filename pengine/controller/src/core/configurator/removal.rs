@@ -226,7 +226,7 @@ fn is_known_not_to_stop(context: &Context, primitives: &Ids, stopping: &Draft) -
     // A group or a clone may have been told to stop as a whole.
     let are_told_to_stop = || {
         let present = context.document.cib();
-        let part = context.part_with(&primitives.iter().map(String::as_str).collect(), present);
+        let part = context.document.part_with(&primitives.iter().map(String::as_str).collect(), present);
         let view = ConfigurationView::of(part.as_ref().unwrap_or(present), &context.engine_settings());
         let is_told = |id: &String| view.primitives().get(id).is_some_and(|primitive| primitive.is_told_to_stop);
         primitives.iter().all(is_told) && instances(context, primitives).iter().all(|instance| instance.managed)

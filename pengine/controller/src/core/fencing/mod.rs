@@ -6,6 +6,7 @@
 mod attempt;
 mod device;
 pub(super) mod failures;
+pub(super) mod loops;
 mod members;
 pub(super) mod permission;
 mod procedure;
@@ -196,7 +197,11 @@ impl Fencer {
         }
         let options = Options { delay_ms: order.delay_s.saturating_mul(1000), ..Options::default() };
         let origin = context.settings.node.clone();
-        let mut fencing = self.join_or_plan_fencing(context, target, &order.action, SCHEDULER, &origin, options);
+        let failed_stop = loops::failed_stop(context, target);
+        let verb =
+            failed_stop.as_ref().map_or(&*order.action, |resource| loops::action(context, target, resource, &order.action));
+        let mut fencing = self.join_or_plan_fencing(context, target, verb, SCHEDULER, &origin, options);
+        fencing.record.failed_stop = fencing.record.failed_stop.take().or(failed_stop);
         if order.unfences() {
             // They tell the scheduler when that was, and how the devices were configured (FENCE-11, HIST-91).
             let time = (UNFENCED.to_owned(), context.now.epoch_s.to_string());
@@ -244,6 +249,7 @@ impl Fencer {
             requests: BTreeSet::new(),
             end: None,
             is_confirmed: false,
+            failed_stop: None,
         }
     }
 

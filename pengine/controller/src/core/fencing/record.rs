@@ -40,6 +40,9 @@ pub struct FencingRecord {
     /// No device has done it: a person has confirmed that the target is off.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_confirmed: bool,
+    /// The primitive whose stop had failed on the target.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) failed_stop: Option<String>,
 }
 
 /// How a fencing has ended.

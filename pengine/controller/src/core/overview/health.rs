@@ -10,6 +10,7 @@ use pengine_control::{FailedFencing, ProblemKind, TransitionState};
 use super::Overview;
 use crate::core::attributes::newest_attribute;
 use crate::core::change::records::FAILED_ALERT;
+use crate::core::fencing::loops;
 use crate::core::fencing::self_reset::{short_message_waits, useless_watchdogs};
 use crate::core::known_nodes::configured_nodes;
 use crate::core::members::changes::is_pending;
@@ -40,6 +41,7 @@ impl Overview<'_> {
         let (mut verdict, reading) = self.verdict_on_document();
         self.add_node_issues(&mut verdict);
         self.add_repeated_actions(&mut verdict);
+        verdict.extend(loops::issues(self.context));
         let watchdogs = useless_watchdogs(self.context).into_iter().map(|watchdogs| {
             let remedy = Remedy::RepairWatchdog(watchdogs.obstacle);
             Issue::problem(IssueKind::UselessWatchdogs(watchdogs), remedy)

@@ -5,18 +5,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::base_name;
 use pengine::outcome::{EffectKind, Groups};
 use pengine::report::document;
+use pengine::wanted::{Fitness, Redundancy};
 use pengine_control::{ClusterStatus, NodeStatus};
 
 use super::Overview;
 use super::metric_family::MetricFamily;
-use crate::verdict::Verdict;
+use crate::verdict::{IssueKind, Verdict};
 
 impl Overview<'_> {
     pub(in crate::core) fn labelled_metrics(&self) -> String {
         let (verdict, reading) = self.verdict_with_reading();
         let (read, status) = (&reading.status, self.status_without_text(&reading.status));
         let families = [outages(&status, &verdict), instances(&status)];
-        let families = of_nodes(&status).into_iter().chain(families).chain(settings(read));
+        let families = of_nodes(&status)
+            .into_iter()
+            .chain(families)
+            .chain(settings(read))
+            .chain([candidates(&reading.redundancy)])
+            .chain(named_problems(&verdict));
         families.chain([fail_counts(read), problems(&verdict)]).map(|family| family.to_string()).collect()
     }
 }
@@ -121,4 +127,25 @@ fn problems(verdict: &Verdict) -> MetricFamily<'static> {
         family.add(&[("kind", kind.as_str().unwrap_or_default()), ("subject", subject), ("severity", severity)], count);
     }
     family
+}
+
+fn candidates(all: &[Redundancy]) -> MetricFamily<'static> {
+    let mut family = MetricFamily::new("gauge", "resource_candidates", "Replicas that could take over from the primary now.");
+    for redundancy in all {
+        family.add(&[("resource", &redundancy.resource)], redundancy.those(Fitness::Candidate).len());
+    }
+    family
+}
+
+/// The problems that have an alert of their own.
+fn named_problems(verdict: &Verdict) -> [MetricFamily<'static>; 2] {
+    let subjects = |is_meant: fn(&IssueKind) -> bool| {
+        BTreeMap::from_iter(verdict.problems().filter(|issue| is_meant(&issue.what)).map(|issue| (issue.subject(), true)))
+    };
+    let weakened = subjects(|what| matches!(what, IssueKind::NoCandidate { .. } | IssueKind::UnfitReplica { .. }));
+    let looping = subjects(|what| matches!(what, IssueKind::FencingLoop { .. }));
+    [
+        flags("resource_redundancy_lost", "Whether a replica stays unfit, or none could take over.", "resource", weakened),
+        flags("node_fencing_loop", "Whether a node was fenced repeatedly for the same failed stop.", "node", looping),
+    ]
 }

@@ -38,6 +38,11 @@ pub enum Course {
 fn course(issue: &Issue) -> Option<Course> {
     match &issue.what {
         _ if issue.is_critical() => Some(Course::Lasting),
+        IssueKind::NoCandidate { .. } | IssueKind::UnfitReplica { .. } | IssueKind::FencingLoop { .. }
+            if issue.level == Level::Problem =>
+        {
+            Some(Course::Lasting)
+        }
         IssueKind::Failed { failure, .. } => Some(Course::Happened(failure.at)),
         IssueKind::RecentFencing { at, .. } => Some(Course::Happened(*at)),
         _ => (issue.level == Level::Problem).then_some(Course::Background),

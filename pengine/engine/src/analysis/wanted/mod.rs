@@ -15,3 +15,5 @@ pub use progress::Circumstances;
 pub use restraint::Restraint;
 pub use search::{Assessment, Duplicate};
 pub use shortfall::{Hindrance, Shortfall, Wanted};
+
+pub use super::redundancy::{Fitness, Redundancy};

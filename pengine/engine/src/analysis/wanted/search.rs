@@ -12,6 +12,7 @@ use crate::analysis::careful::Policy;
 use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::left_alone::LeftAlone;
 use crate::analysis::record::Entry;
+use crate::analysis::redundancy::Redundancy;
 use crate::cib::Score;
 use crate::cib::edit::MoveKind;
 use crate::cib::{Cib, NoQuorumPolicy};
@@ -39,6 +40,8 @@ pub struct Assessment {
     pub unmoved: Vec<(String, String)>,
     /// The resources that need a ticket which this site lacks, or has in standby.
     pub without_ticket: BTreeSet<String>,
+    /// Who could take over from each primary.
+    pub redundancy: Vec<Redundancy>,
     /// `no-quorum-policy` is `ignore`.
     pub ignores_quorum: bool,
 }
@@ -92,6 +95,7 @@ impl Assessment {
             duplicates: search.duplicates(),
             passed_over: bans.get(&BanReason::FailedPromotion).cloned().unwrap_or_default(),
             refused: bans.get(&BanReason::RefusedMigration).cloned().into_iter().flatten().collect(),
+            redundancy: Redundancy::all(&plain.run),
             unmoved: unmoved(&plain.run),
             without_ticket: without_ticket(&plain.run),
         }

@@ -4,10 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::super::premises::Premises;
-use super::super::services::{Services, leaves, service_of};
-use crate::cib::{Cib, Score};
-use crate::model::{Resource, Role, SchedulerState, Settings, Task};
-use crate::place::promotion_score::agent_score;
+use super::super::services::Services;
+use crate::analysis::redundancy::{Fitness, Redundancy};
+use crate::cib::Cib;
+use crate::model::{SchedulerState, Settings};
+use crate::read::constraints;
 use crate::schedule::Snapshot;
 
 /// The services that are meant to run, without fence devices.
@@ -23,8 +24,10 @@ pub struct Survey {
 pub(crate) struct Presence {
     pub nodes: BTreeSet<String>,
     pub primaries: BTreeSet<String>,
-    /// The nodes whose instances the agent offers for a promotion.
+    /// The nodes whose instances are promoted, or could be.
     candidates: BTreeSet<String>,
+    /// It is meant to have several replicas that could take over, and has none.
+    lacks_successor: bool,
     /// The time in which the monitors of all roles of a promotable clone run once.
     score_age_ms: u32,
     /// It may be down while a node is away.
@@ -55,9 +58,17 @@ pub enum LackKind {
     Instance,
     /// Fewer of its instances could be promoted.
     Candidate,
+    /// No replica could take over from its primary.
+    Successor,
 }
 
 impl LackKind {
+    /// Whether it ends when a replica has caught up, which may take long.
+    #[must_use]
+    pub fn is_of_replication(self) -> bool {
+        matches!(self, Self::Candidate | Self::Successor)
+    }
+
     /// Whether users notice it.
     #[must_use]
     pub fn is_outage(self) -> bool {
@@ -69,10 +80,11 @@ impl Survey {
     /// The services of a CIB. The premises say whose loss is accepted.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings, premises: &Premises) -> Self {
-        Self::of_run(&Snapshot::read(cib, settings).run, premises)
+        Self::of_run(&mut Snapshot::read(cib, settings).run, premises)
     }
 
-    pub(super) fn of_run(run: &SchedulerState<'_>, premises: &Premises) -> Self {
+    pub(super) fn of_run(run: &mut SchedulerState<'_>, premises: &Premises) -> Self {
+        constraints::read(run);
         let (cluster, all) = (&run.cluster, Services::in_cluster(&run.cluster));
         let accepted = premises.accepted_services(cluster);
         let owned = |nodes: BTreeSet<&str>| nodes.into_iter().map(str::to_owned).collect();
@@ -85,11 +97,12 @@ impl Survey {
         };
         let names = all.names().filter(|service| !all.is_fence_device(service));
         let mut services: BTreeMap<_, _> = names.map(|service| (service.clone(), presence(service))).collect();
-        for leaf in leaves(cluster).filter(|&leaf| cluster.is_promotable(leaf)) {
-            let Some(presence) = services.get_mut(service_of(cluster, leaf)) else { continue };
-            let is_offered = |&&node: &&_| agent_score(run, leaf, node).is_some_and(|score| score >= Score::default());
-            presence.candidates.extend(cluster[leaf].active_on.iter().filter(is_offered).map(|&node| cluster[node].name.clone()));
-            presence.score_age_ms = score_age_ms(&cluster[leaf]);
+        for redundancy in Redundancy::all(run) {
+            let Some(presence) = services.get_mut(&redundancy.resource) else { continue };
+            presence.candidates = &redundancy.those(Fitness::Primary) | &redundancy.those(Fitness::Candidate);
+            presence.score_age_ms = redundancy.score_age_ms;
+            // With two instances, no node could ever be patched without that.
+            presence.lacks_successor = redundancy.is_lost() && redundancy.planned > 1;
         }
         Self { services }
     }
@@ -105,7 +118,9 @@ impl Survey {
     pub fn lacks_without(&self, node: &str, before: &Self) -> Vec<Lack> {
         self.compare(before, |now, before| {
             let outage = now.outage(before).filter(|_| !now.is_dispensable && !now.is_connection);
-            now.nodes.contains(node).then_some(LackKind::Departure).or(outage)
+            let successor =
+                (now.lacks_successor && !before.lacks_successor && !now.is_dispensable).then_some(LackKind::Successor);
+            now.nodes.contains(node).then_some(LackKind::Departure).or(outage).or(successor)
         })
     }
 
@@ -153,14 +168,4 @@ impl Presence {
         }
         (self.primaries.is_empty() && !before.primaries.is_empty()).then_some(LackKind::Primary)
     }
-}
-
-/// The interval of the most frequent monitor, for the role in which that is longest.
-fn score_age_ms(resource: &Resource) -> u32 {
-    let monitors = || resource.ops.iter().filter(|op| op.enabled && op.task == Task::Monitor && op.interval_ms > 0);
-    let shortest = |is_promoted: bool| {
-        let of_role = monitors().filter(|op| (op.role.as_deref().and_then(Role::parse) == Some(Role::Promoted)) == is_promoted);
-        of_role.map(|op| op.interval_ms).min()
-    };
-    shortest(true).max(shortest(false)).unwrap_or(0)
 }

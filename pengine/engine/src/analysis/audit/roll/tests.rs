@@ -119,3 +119,32 @@ fn a_replica_is_back_only_with_its_score() {
     assert_eq!(survey(&cib).lacks(&survey(&cib)), []);
     assert_eq!(survey(&cib).age_of_scores("c").as_secs(), 16);
 }
+
+#[test]
+fn the_last_candidate_is_taken_only_if_it_is_the_only_one_by_design() {
+    let with = |third: &str| {
+        let nodes = format!("node a attributes master-db=1001\nnode b attributes master-db=1000\nnode c attributes {third}\n");
+        started(&format!("{nodes}property fencing-enabled=false\n{}", database("Stateful")))
+    };
+    let found = obstacles(&with("master-db=-1000"), &Premises::default());
+    assert!(found.iter().any(|text| text.starts_with("db would have no working replica while b is away")), "{found:?}");
+    assert!(obstacles(&with("master-db=-1000"), &Premises::default().accepting_loss_of("db")).is_empty());
+    for third in ["master-db=990", "master-db=990\nlocation never dbs role=Promoted -inf: c"] {
+        assert_eq!(obstacles(&with(third), &Premises::default()), [""; 0]);
+    }
+}
+
+#[test]
+fn the_estimate_of_a_switchover_counts_its_notifications() {
+    let cib = running(&database("Stateful").replace("=true", "=true notify=true"));
+    let took = |operation: &str| Measurement {
+        resource: "db".to_owned(),
+        operation: operation.to_owned(),
+        node: "a".to_owned(),
+        ms: 1000,
+    };
+    let measurements = &["pre-demote", "demote", "post-demote", "pre-stop", "stop", "post-stop", "pre-promote"].map(took);
+    let turns =
+        plan(&cib, &settings(), Request { nodes: &["a".to_owned()], last: None, premises: &Premises::default(), measurements });
+    assert_eq!(turns[0].interruptions[0].duration_ms, Some(6000));
+}

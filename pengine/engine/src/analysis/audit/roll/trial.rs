@@ -96,8 +96,8 @@ impl<'t> Trials<'t> {
     fn settle(&mut self, mut cib: Cib, locks: Locks) -> (State, StableState) {
         self.environment.locks = locks;
         let Ok((stable, _)) = run_until_stable(&mut cib, self.settings, &self.configuration, &self.environment, &[]);
-        let run = Snapshot::read(&cib, self.settings).run;
-        let (survey, cluster) = (Survey::of_run(&run, self.request.premises), run.cluster);
+        let mut run = Snapshot::read(&cib, self.settings).run;
+        let (survey, cluster) = (Survey::of_run(&mut run, self.request.premises), run.cluster);
         (State { cib, cluster, locks: stable.locks.clone(), survey }, stable)
     }
 }

@@ -1,0 +1,95 @@
+//! Whether a load balancer may send the clients of a resource to this node (NODE-74).
+
+use std::collections::BTreeSet;
+
+use pengine::careful::Policy;
+use pengine::cib::ElementRef;
+use pengine::cib::edit::is_resource;
+use pengine::report::document::Role;
+use pengine::{Settings, Snapshot, base_name};
+
+use super::Worker;
+use crate::core::{Document, Now, ReportSource, Work};
+
+/// What clients need of a node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Service {
+    /// A primitive, or a group or clone, which stands for all its primitives.
+    pub resource: String,
+    pub needs_primary: bool,
+}
+
+/// Why a node must get no clients.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum Unavailable {
+    #[error("there is no such resource")]
+    Unknown,
+    #[error("this node has no quorum, is cut off, or has to be fenced")]
+    Unsure,
+    #[error("the resource is being stopped or demoted on this node")]
+    Leaving,
+    #[error("the resource has failed on this node")]
+    Failed,
+    #[error("the resource doesn't run on this node")]
+    Inactive,
+    #[error("the resource is not promoted on this node")]
+    Replica,
+}
+
+impl Worker {
+    /// Judges by the node's copy of the document, and by what only the worker knows so far.
+    ///
+    /// # Errors
+    ///
+    /// The reason why the node doesn't provide the service.
+    pub fn serves(&self, service: &Service, document: &Document, now: Now) -> Result<(), Unavailable> {
+        let cib = document.cib();
+        let mut all = cib.resources().into_iter().flat_map(ElementRef::descendants);
+        let resource = all.find(|at| is_resource(at.name()) && at.id() == Some(&service.resource));
+        let parts = resource.into_iter().flat_map(ElementRef::descendants).filter(|part| part.name() == "primitive");
+        let primitives: BTreeSet<&str> = parts.filter_map(ElementRef::id).collect();
+        if primitives.is_empty() {
+            return Err(Unavailable::Unknown);
+        }
+        if cib.root().attr("have-quorum") != Some("1") && !document.has_quorum_policy(&["ignore"]) {
+            return Err(Unavailable::Unsure);
+        }
+        self.check_own_work(&primitives, service.needs_primary)?;
+        let (part, settings) = (document.part_with(&primitives, cib), Settings { now: now.epoch_s, ..Settings::default() });
+        let status = Snapshot::read_under(part.as_ref().unwrap_or(cib), &settings, Policy::Careful).status();
+        if !status.nodes.iter().any(|node| node.name == self.node && node.online && !node.unclean) {
+            return Err(Unavailable::Unsure);
+        }
+        let mut here = status.primitives();
+        here.retain(|instance| instance.nodes.iter().any(|node| node.name == self.node));
+        primitives.into_iter().try_for_each(|primitive| match here.iter().find(|at| base_name(&at.name) == primitive) {
+            None => Err(Unavailable::Inactive),
+            Some(instance) if instance.failed => Err(Unavailable::Failed),
+            Some(instance) if service.needs_primary && instance.role != Role::Promoted => Err(Unavailable::Replica),
+            Some(_) => Ok(()),
+        })
+    }
+
+    /// The document shows a stop or a failure only later, and takes a start or a promotion for done as soon as it begins.
+    fn check_own_work(&self, primitives: &BTreeSet<&str>, needs_primary: bool) -> Result<(), Unavailable> {
+        for command in self.open_commands() {
+            let Work::Operation(operation) = &command.work else { continue };
+            match operation.action.as_str() {
+                _ if !primitives.contains(base_name(&operation.resource)) => {}
+                "stop" | "demote" => return Err(Unavailable::Leaving),
+                "start" | "migrate_from" => return Err(Unavailable::Inactive),
+                "promote" if needs_primary => return Err(Unavailable::Replica),
+                _ => {}
+            }
+        }
+        for report in self.unconfirmed_reports() {
+            if let ReportSource::Recurring { operation, .. } = &report.source
+                && primitives.contains(base_name(&operation.resource))
+                && report.result.exit_status != operation.expected
+            {
+                return Err(Unavailable::Failed);
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,113 @@
+//! The settings that belong to a running cluster, and not to the file that describes it (LANG-12b).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::explain::DRBD_CONSTRAINT;
+use crate::cib::edit::{MoveKind, Sets, is_resource};
+use crate::cib::{EditableCib, ElementId, ElementRef};
+
+/// Our own commands begin the names of their attributes and constraints with this.
+const OWN: &str = "pengine-";
+const OPTIONS: [&str; 7] = [
+    "maintenance-mode",
+    "stop-all-resources",
+    "dc-version",
+    "cluster-infrastructure",
+    "cluster-name",
+    "have-watchdog",
+    "last-lrm-refresh",
+];
+
+/// An element that can have such settings.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+enum Owner {
+    Cluster,
+    Defaults,
+    Node(String),
+    Resource(String),
+}
+
+impl Owner {
+    fn all(cib: &EditableCib) -> BTreeMap<Self, ElementId> {
+        let owner = |element: ElementRef<'_>| match element.name() {
+            "crm_config" => Some(Self::Cluster),
+            "rsc_defaults" => Some(Self::Defaults),
+            "node" => Some(Self::Node(element.attr("uname")?.to_owned())),
+            name if is_resource(name) => Some(Self::Resource(element.id()?.to_owned())),
+            _ => None,
+        };
+        let elements = cib.section("configuration").into_iter().flat_map(ElementRef::descendants);
+        elements.filter_map(|element| Some((owner(element)?, element.element_id()))).collect()
+    }
+
+    fn kind_of_sets(&self) -> &'static str {
+        match self {
+            Self::Cluster => "cluster_property_set",
+            Self::Node(_) => "instance_attributes",
+            Self::Defaults | Self::Resource(_) => "meta_attributes",
+        }
+    }
+
+    /// A set with a rule is a schedule, which belongs to the file.
+    fn live_pairs<'c>(&self, element: ElementRef<'c>) -> Vec<(&'c str, ElementRef<'c>)> {
+        let is_live = |name: &&str| match self {
+            Self::Cluster => OPTIONS.contains(name),
+            Self::Node(_) => matches!(*name, "standby" | "maintenance") || name.starts_with(OWN),
+            Self::Defaults | Self::Resource(_) => matches!(*name, "maintenance" | "is-managed"),
+        };
+        let sets = element.children_named(self.kind_of_sets()).filter(|set| set.child("rule").is_none());
+        sets.flat_map(ElementRef::children).filter_map(|pair| Some((pair.attr("name").filter(is_live)?, pair))).collect()
+    }
+}
+
+/// Gives a new configuration the standbys, maintenances, moves and bans of the live one, and what the cluster has set itself. Returns
+/// the settings and constraints of the new one that this has overruled.
+pub fn keep_live_settings(live: &EditableCib, new: &mut EditableCib) -> BTreeSet<String> {
+    let (live_owners, mut overruled) = (Owner::all(live), BTreeSet::new());
+    if live_owners.contains_key(&Owner::Defaults) {
+        new.section_mut("rsc_defaults");
+    }
+    let owners = Owner::all(new);
+    for (owner, &element) in &owners {
+        // A new resource may well be meant to begin unmanaged.
+        let Some(kept) = live_owners.get(owner).map(|&at| owner.live_pairs(live.element(at))) else { continue };
+        let mut unwanted = Vec::new();
+        for (name, pair) in owner.live_pairs(new.element(element)) {
+            if !kept.iter().any(|(own, kept)| *own == name && kept.attr("value") == pair.attr("value")) {
+                overruled.insert(name.to_owned());
+            }
+            unwanted.push(pair.element_id());
+        }
+        unwanted.into_iter().for_each(|pair| new.tree_mut().remove(pair));
+        kept.into_iter().for_each(|(name, pair)| add_pair(new, owner, element, name, pair));
+    }
+    for (id, constraint) in temporary_constraints(new) {
+        new.tree_mut().remove(constraint);
+        overruled.insert(id);
+    }
+    let section = new.section_mut("constraints");
+    for (id, constraint) in temporary_constraints(live) {
+        overruled.remove(&id);
+        let constraint = live.element(constraint);
+        if constraint.attr("rsc").is_none_or(|resource| owners.contains_key(&Owner::Resource(resource.to_owned()))) {
+            new.tree_mut().add_copy(Some(section), constraint);
+        }
+    }
+    overruled
+}
+
+fn add_pair(new: &mut EditableCib, owner: &Owner, element: ElementId, name: &str, live: ElementRef<'_>) {
+    Sets::of(new.tree_mut(), element, owner.kind_of_sets()).set(name, live.attr("value"));
+    // `cluster start` knows the maintenance of `cluster stop` by its id.
+    let added = owner.live_pairs(new.element(element)).into_iter().find(|(own, _)| *own == name).map(|(_, at)| at.element_id());
+    if let Some((added, id)) = added.zip(live.id().filter(|id| id.starts_with(OWN))) {
+        new.tree_mut().set(added, "id", id);
+    }
+}
+
+/// Moves and bans, and the constraints that keep outdated data from being used.
+fn temporary_constraints(cib: &EditableCib) -> Vec<(String, ElementId)> {
+    let is_temporary = |id: &&str| MoveKind::of_id(id).is_some() || id.starts_with(OWN) || id.starts_with(DRBD_CONSTRAINT);
+    let locations = cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_location"));
+    locations.filter_map(|location| Some((location.id().filter(is_temporary)?.to_owned(), location.element_id()))).collect()
+}
