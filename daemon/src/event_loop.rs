@@ -87,7 +87,7 @@ pub trait EffectHandler {
     fn take_channel_events(&mut self) -> Option<mpsc::UnboundedReceiver<(String, ChannelEvent)>> {
         None
     }
-    /// Takes the receiver of the functions that want to read the core, if there are any.
+    /// Takes the receiver of the functions that want to read the node, if there are any.
     #[doc(hidden)]
     fn take_glances(&mut self) -> Option<mpsc::Receiver<Glance>> {
         None
@@ -177,7 +177,7 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
                 1.. = running.parts.receiver.inputs.recv_many(&mut waiting, BATCH) => waiting.drain(..).for_each(|input| running.handle_input(input)),
                 Some((remote, event)) = async { channels.as_mut()?.recv().await } => running.handle_channel_event(&remote, event),
                 Some(exit) = async { exits.as_mut()?.recv().await } => running.parts.node.note_exit(running.parts.clock.now(), exit),
-                Some(glance) = async { glances.as_mut()?.recv().await } => running.handle_glance(glance),
+                Some(glance) = async { glances.as_mut()?.recv().await } => glance(&running.parts.node, running.parts.clock.now()),
                 () = until(due) => {}
             }
             running.handle_timers();
@@ -291,12 +291,6 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
         let id = RequestId(self.last_request);
         self.open_requests.insert(id, answer);
         id
-    }
-
-    fn handle_glance(&self, glance: Glance) {
-        if let Some(core) = self.parts.node.coordinating_core() {
-            glance(core);
-        }
     }
 
     /// The metrics that only this node serves. The coordinator's grow with the cluster, and would burden corosync.

@@ -5,6 +5,7 @@ use pengine::record::ticket_states;
 use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, Happening, Request, Version};
 use pengine_controller::compat::{call_of, reply_for};
+use pengine_controller::worker::{Service, Unavailable};
 use pengine_controller::{Controller, Input, Output};
 
 use crate::alerts::{self, Alerts};
@@ -277,6 +278,11 @@ impl Node for StandaloneNode {
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {
         Some(self.logger.get_or_insert_with(|| ActionLogger::new(self.settings.node.clone())))
+    }
+
+    fn serves(&self, service: &Service, now: Now) -> Result<(), Unavailable> {
+        let host = self.controller.hosts().next().filter(|_| self.banishment.is_none()).ok_or(Unavailable::Unsure)?;
+        host.own().serves(service, self.controller.core().document(), now)
     }
 
     fn coordinating_core(&self) -> Option<&Core> {

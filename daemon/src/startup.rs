@@ -591,9 +591,10 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     let (attributes, kept) = RuntimeFile::open(&agents, "attributes").map_err(StartError::io("can't keep attributes"))?;
     node.restore_attributes(kept);
     memo.into_iter().for_each(|memo| node.restore_memo(memo));
+    let (glances, glance_receiver) = Glances::new();
     if let Some(address) = metrics {
         let metrics = Metrics::bind_to(address).await.map_err(StartError::io("can't listen for metrics"))?;
-        tokio::spawn(metrics.serve(inbox.clone()));
+        tokio::spawn(metrics.serve_with(inbox.clone(), glances.clone()));
     }
     let network = own_node.connect(inbox.clone())?;
     // This is the last step that can fail. If services are left from an earlier run, the watchdog must not be fed yet.
@@ -605,7 +606,6 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
         // The daemon has also ended if the sender was dropped.
         let _ = stop.await;
     }));
-    let (glances, glance_receiver) = Glances::new();
     tokio::spawn(IncidentReporter::new(glances, inbox.clone(), incident_alerts, records).run());
     let runtime = RuntimeWriter::start(instances, tickets, attributes);
     memory::lock_if_protected();

@@ -42,6 +42,7 @@ use std::time::Duration;
 use pengine::cib::TimeZone;
 use pengine::{Cib, CibError};
 use pengine_control::{Event as ClusterEvent, Happening};
+use pengine_controller::worker::{Service, Unavailable};
 
 pub use agreement::Agreement;
 #[cfg(any(test, feature = "corosync"))]
@@ -426,6 +427,15 @@ impl Node for ClusterNode {
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {
         Some(self.logger.get_or_insert_with(|| ActionLogger::new(self.settings.node.clone())))
+    }
+
+    fn serves(&self, service: &Service, now: Now) -> Result<(), Unavailable> {
+        let document = self.replica.document();
+        let may_act = self.view.quorum || document.has_quorum_policy(&["ignore"]);
+        if !may_act || self.banishment.is_some() || !self.heartbeats.is_connected(now.monotonic_ms, &self.corosync()) {
+            return Err(Unavailable::Unsure);
+        }
+        self.worker.own().serves(service, document, now)
     }
 
     fn coordinating_core(&self) -> Option<&Core> {

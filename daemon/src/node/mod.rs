@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use pengine::cib::TimeZone;
 use pengine_control::{Event as ClusterEvent, Reply, Request, Version};
+use pengine_controller::worker::{Service, Unavailable};
 
 use crate::alerts::Alert;
 use crate::core::{
@@ -186,6 +187,12 @@ pub trait Node: Send {
         None
     }
 
+    /// Whether a load balancer may send clients to this node.
+    #[doc(hidden)]
+    fn serves(&self, _: &Service, _: Now) -> Result<(), Unavailable> {
+        Err(Unavailable::Unsure)
+    }
+
     /// The core, if this node is the coordinator.
     #[doc(hidden)]
     fn coordinating_core(&self) -> Option<&Core> {
@@ -263,6 +270,10 @@ impl Node for Box<dyn Node> {
 
     fn coordinating_core(&self) -> Option<&Core> {
         self.as_ref().coordinating_core()
+    }
+
+    fn serves(&self, service: &Service, now: Now) -> Result<(), Unavailable> {
+        self.as_ref().serves(service, now)
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {

@@ -1,4 +1,4 @@
-//! Counters and gauges for Prometheus, over HTTP.
+//! Counters and gauges for Prometheus, and health checks for load balancers, over HTTP.
 
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -14,11 +14,13 @@ use hyper::service::service_fn;
 use hyper::{Method, Request, Response, StatusCode};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use pengine_control::Reply;
+use pengine_controller::worker::{Service, Unavailable};
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use tracing::{debug, warn};
 
 use crate::inbox::Inbox;
+use crate::node::Glances;
 
 /// The content type that Prometheus expects.
 const TEXT: &str = "text/plain; version=0.0.4; charset=utf-8";
@@ -64,6 +66,11 @@ impl Metrics {
 
     /// Answers until it is dropped.
     pub async fn serve(self, inbox: Inbox) {
+        self.serve_with(inbox, Glances::new().0).await;
+    }
+
+    /// The same with a node that answers health checks.
+    pub(crate) async fn serve_with(self, inbox: Inbox, glances: Glances) {
         let mut open = VecDeque::<JoinHandle<()>>::new();
         loop {
             match self.listener.accept().await {
@@ -76,8 +83,8 @@ impl Metrics {
                         oldest.abort();
                         let _ = oldest.await;
                     }
-                    let inbox = inbox.clone();
-                    let service = service_fn(move |request| answer(inbox.clone(), request));
+                    let (inbox, glances) = (inbox.clone(), glances.clone());
+                    let service = service_fn(move |request| answer(inbox.clone(), glances.clone(), request));
                     let connection = http1::Builder::new()
                         // A connection ends after its first answer, or if a header takes too long.
                         .timer(TokioTimer::new())
@@ -98,7 +105,19 @@ impl Metrics {
     }
 }
 
-async fn answer(inbox: Inbox, request: Request<Incoming>) -> Result<Response<Full<Bytes>>, Infallible> {
+/// Any method will do, because HAProxy asks with OPTIONS by default.
+async fn health_check(glances: &Glances, path: &str) -> (StatusCode, String) {
+    let Some((kind @ ("/active" | "/primary"), resource)) = path.rsplit_once('/') else {
+        return (StatusCode::NOT_FOUND, "there are only /metrics, /active/RESOURCE and /primary/RESOURCE\n".to_owned());
+    };
+    let service = Service { resource: resource.to_owned(), needs_primary: kind == "/primary" };
+    match glances.read_node(move |node, now| node.serves(&service, now)).await.unwrap_or(Err(Unavailable::Unsure)) {
+        Ok(()) => (StatusCode::OK, "yes\n".to_owned()),
+        Err(reason) => (StatusCode::SERVICE_UNAVAILABLE, format!("no: {reason}\n")),
+    }
+}
+
+async fn answer(inbox: Inbox, glances: Glances, request: Request<Incoming>) -> Result<Response<Full<Bytes>>, Infallible> {
     let (status, text) = match (request.method(), request.uri().path()) {
         (&Method::GET | &Method::HEAD, "/metrics") => match inbox.request(pengine_control::Request::Metrics).await {
             Reply::Metrics { text } => (StatusCode::OK, text),
@@ -106,7 +125,7 @@ async fn answer(inbox: Inbox, request: Request<Incoming>) -> Result<Response<Ful
             _ => (StatusCode::INTERNAL_SERVER_ERROR, "no metrics\n".to_owned()),
         },
         (_, "/metrics") => (StatusCode::METHOD_NOT_ALLOWED, "metrics can be read only\n".to_owned()),
-        _ => (StatusCode::NOT_FOUND, "there is /metrics only\n".to_owned()),
+        (_, path) => health_check(&glances, path).await,
     };
     let mut response = Response::new(Full::from(text));
     *response.status_mut() = status;

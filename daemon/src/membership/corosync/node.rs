@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use pengine::cib::TimeZone;
+use pengine_controller::worker::{Service, Unavailable};
 use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
@@ -74,6 +75,10 @@ impl Node for CorosyncNode {
 
     fn restore_memo(&mut self, memo: Memo) {
         self.node.restore_memo(memo);
+    }
+
+    fn serves(&self, service: &Service, now: Now) -> Result<(), Unavailable> {
+        self.node.serves(service, now)
     }
 
     fn coordinating_core(&self) -> Option<&Core> {
