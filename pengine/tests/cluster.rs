@@ -26,6 +26,7 @@ impl Machines {
         machines.program("ssh", &ssh);
         // This corosync accepts every configuration, so the tests don't depend on the installed one.
         machines.program("corosync", "#!/bin/sh\n");
+        machines.program("sudo", "#!/bin/sh\nexit 1\n");
         machines.program("id", "#!/bin/sh\necho \"${USER_ID:-0}\"\n");
         machines
     }
@@ -396,4 +397,14 @@ fn a_support_bundle_has_the_newest_lines_and_no_passwords() {
     assert_eq!(file("alice/journal.txt"), "DB_PASSWORD=******\nlogin with [masked 3] failed\n  second line\n");
     assert!(file("alice/kernel.txt").starts_with("6\n7\n") && file("alice/kernel.txt").ends_with("\n20005\n"));
     assert!(file("README.txt").contains("On alice, kernel.txt has only the newest 20000 lines"), "{}", file("README.txt"));
+}
+
+#[test]
+fn a_user_with_sudo_has_the_rights() {
+    needs::root();
+    let machines = under_pacemaker("");
+    without_root_by_ssh(&machines);
+    machines.program("sudo", "#!/bin/sh\nwhile [ $1 != sh ]; do shift; done\nUSER_ID=0 exec \"$@\"\n");
+    let (status, text) = machines.run(&["start", "--dry-run"]);
+    assert!(status == Some(0) && text.contains("Would start the cluster on alice, bob"), "{text}");
 }

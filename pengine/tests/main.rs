@@ -6,6 +6,7 @@ extern crate pengine_testing;
 
 mod agent;
 mod agent_records;
+mod apply;
 mod assumptions;
 mod audit;
 mod bundles;

@@ -16,7 +16,7 @@ const MAIN: &[Group] = &[
 
 const CONFIGURE: &[Group] = &[
     ("Look", &["show", "verify", "log", "diff", "save"]),
-    ("Change", &["edit", "load", "set", "unset", "rename", "delete", "undo"]),
+    ("Change", &["edit", "apply", "load", "set", "unset", "rename", "delete", "undo"]),
     ("Resources", &["primitive", "group", "modgroup", "clone", "ms", "bundle", "monitor", "rsc_template", "tag"]),
     ("Constraints", &["location", "colocation", "order", "rsc_ticket"]),
     ("Cluster", &["property", "rsc_defaults", "op_defaults", "node", "fencing_topology", "alert", "xml"]),

@@ -13,6 +13,8 @@ const SSH_OPTIONS: [&str; 5] =
 /// These words frame a command's output, because ssh also passes on what the login shell prints.
 const BEGIN: &str = "pengine-output-begins";
 const END: &str = "pengine-output-ends";
+/// Sets `$sudo` if the user needs it, and may use it without a password. Otherwise the check of the rights says what is missing.
+const CHOOSE_SUDO: &str = r#"sudo=; [ "$(id -u)" = 0 ] || ! sudo -n sh -c : </dev/null 2>/dev/null || sudo="sudo -n -H""#;
 
 /// A machine of the cluster.
 #[derive(Debug, Clone, Copy)]
@@ -64,7 +66,9 @@ impl Machine<'_> {
         let Some(address) = self.address else {
             return output_of(Command::new("sh").args(["-c", command]), input).map_err(failed);
         };
-        let script = format!("printf {BEGIN}; ( {command} ); status=$?; printf {END}; exit $status");
+        // Only root gets root's rights on another machine, so that a user's own files stay that user's.
+        let choose = if rustix::process::geteuid().is_root() { CHOOSE_SUDO } else { "sudo=" };
+        let script = format!("{choose}; printf {BEGIN}; $sudo sh -c {}; status=$?; printf {END}; exit $status", quote(command));
         let mut ssh = Command::new("ssh");
         ssh.args(SSH_OPTIONS.iter().flat_map(|option| ["-o", option])).args([
             "--",

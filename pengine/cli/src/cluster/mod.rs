@@ -1,5 +1,6 @@
 //! `pengine cluster`: works on the machines of a cluster, by ssh.
 
+mod backup;
 pub(super) mod converted;
 mod corosync_check;
 mod doctor;
@@ -20,6 +21,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 
+use self::backup::{BackupArgs, RestoreArgs};
 use self::files::{Files, Folder};
 use self::handover::{Handover, Kind, Manager};
 use self::machine::{Machine, Member};
@@ -69,7 +71,8 @@ Examples:
 
 /// Create, patch, stop and start a cluster, add and remove nodes, and take over from Pacemaker
 ///
-/// The program uses ssh to reach other nodes at the addresses in corosync.conf. It doesn't ask for passwords.
+/// The program uses ssh to reach other nodes at the addresses in corosync.conf. It doesn't ask for passwords. If ssh logs in
+/// as another user than root, that user needs sudo without a password.
 #[derive(Debug, Args)]
 #[command(after_help = EXAMPLES)]
 pub(super) struct ClusterArgs {
@@ -132,6 +135,10 @@ enum ClusterCommand {
     Stop(StopArgs),
     /// Start the cluster on all nodes, and the resources when all have joined
     Start(StartArgs),
+    /// Save the configuration, corosync's files and keys, and the settings of all nodes in one archive
+    Backup(BackupArgs),
+    /// Restore such an archive on all its nodes, which must be blank or stopped
+    Restore(RestoreArgs),
     /// Replace a running Pacemaker by pengined on all nodes, while services go on
     Adopt,
     /// Replace pengined by Pacemaker on all nodes, with the present configuration, while services go on
@@ -160,6 +167,11 @@ impl ClusterArgs {
             }
             ClusterCommand::Stop(args) => self.with_members(|members| args.run(members, &Steering::of(socket), self.dry_run)),
             ClusterCommand::Start(args) => self.with_members(|members| args.run(members, &Steering::of(socket), self.dry_run)),
+            ClusterCommand::Backup(args) => {
+                check_rights(&[self.folder(None)])?;
+                self.with_members(|members| args.run(members, self.folder(None).read()?, &Steering::of(socket), self.dry_run))
+            }
+            ClusterCommand::Restore(args) => self.restore(args),
             ClusterCommand::Adopt => self.with_members(|members| Handover::new(Kind::Adopt, members)?.run(self.dry_run)),
             ClusterCommand::HandBack => self.with_members(|members| Handover::new(Kind::HandBack, members)?.run(self.dry_run)),
             ClusterCommand::RestartDaemon => {
@@ -170,15 +182,31 @@ impl ClusterArgs {
             }
             ClusterCommand::Doctor => return self.with_members(doctor::run),
             ClusterCommand::Report(args) => self.with_members(|members| args.run(members, socket, self.dry_run)),
-            ClusterCommand::Propagate => {
-                let files = self.folder(None).read()?;
-                let nodes = parse(&files)?.nodes();
-                let own = self.own_node(&nodes)?;
-                self.folder(None).check_current(&files)?;
-                self.install(&files, &self.others(&nodes, own))
-            }
+            ClusterCommand::Propagate => self.propagate(socket),
         }?;
         Ok(0)
+    }
+
+    fn propagate(&self, socket: &SocketArg) -> Result<(), CommandError> {
+        let files = self.folder(None).read()?;
+        let nodes = parse(&files)?.nodes();
+        let own = self.own_node(&nodes)?;
+        self.folder(None).check_current(&files)?;
+        self.install(&files, &self.others(&nodes, own))?;
+        if self.dry_run || !socket.path().exists() {
+            return Ok(());
+        }
+        print_line(
+            "Next: 'corosync-cfgtool -R'. Until then, corosync runs with its old files, and a node that reboots may not rejoin",
+        )
+    }
+
+    fn restore(&self, args: &RestoreArgs) -> Result<(), CommandError> {
+        let restore = args.open()?;
+        self.with_machines_of(&parse(restore.corosync())?.nodes(), |members| {
+            let folders = Vec::from_iter(members.iter().map(|member| self.folder(member.machine.address)));
+            restore.run(members, || self.install(restore.corosync(), &folders), self.dry_run)
+        })
     }
 
     fn init(&self, name: &str, nodes: &[Node], is_forced: bool) -> Result<(), CommandError> {
@@ -287,6 +315,7 @@ impl ClusterArgs {
                 format_args!("this machine is {name}, and a node can't remove itself; run the command on another node"),
             ));
         }
+        node_removal::show_losses(socket, name)?;
         configuration.remove_node(listed);
         let nodes = configuration.nodes();
         let mut folders = vec![self.folder(None)];
@@ -320,10 +349,17 @@ impl ClusterArgs {
 
     /// Does something with all machines, under the names that the cluster has for them.
     fn with_members<T>(&self, work: impl FnOnce(&[Member<'_>]) -> Result<T, CommandError>) -> Result<T, CommandError> {
-        let nodes = self.nodes()?;
-        let own = self.own_node(&nodes)?;
+        self.with_machines_of(&self.nodes()?, work)
+    }
+
+    fn with_machines_of<T>(
+        &self,
+        nodes: &[Node],
+        work: impl FnOnce(&[Member<'_>]) -> Result<T, CommandError>,
+    ) -> Result<T, CommandError> {
+        let own = self.own_node(nodes)?;
         let mut named = Vec::new();
-        for node in &nodes {
+        for node in nodes {
             let machine = Machine { address: (node != own).then(|| node.address()) };
             // The work itself reports a machine that can't be reached.
             let host = if node.is_nameless() { machine.text("uname -n").ok() } else { None };

@@ -12,7 +12,9 @@ pub(super) fn require_root(machine: Machine<'_>, is_root: bool) -> Result<(), Co
         _ if is_root => return Ok(()),
         None => "this command needs root's rights; run it as root".to_owned(),
         Some(address) => {
-            format!("ssh doesn't log in to {address} as root; allow that login, and check 'User' in the configuration of ssh")
+            format!(
+                "ssh doesn't log in to {address} as root, or as a user who may use sudo without a password; check 'User' in the configuration of ssh"
+            )
         }
     };
     Err(CommandError::new(NOT_ALLOWED, problem))

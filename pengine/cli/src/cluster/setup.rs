@@ -51,6 +51,16 @@ impl Setup {
         self.text(&format!("{unit}-active")) == "active"
     }
 
+    /// A unit that starts, stops or waits for its restart is neither active nor stopped.
+    pub(super) fn is_stopped(&self, unit: &str) -> bool {
+        matches!(self.text(&format!("{unit}-active")), "" | "inactive" | "failed")
+    }
+
+    /// Whether an upgrade has replaced the program of the running daemon.
+    pub(super) fn runs_old_daemon(&self) -> bool {
+        self.text("pengined-program").ends_with(" (deleted)")
+    }
+
     pub(super) fn is_enabled(&self, unit: &str) -> bool {
         self.text(&format!("{unit}-enabled")) == "enabled"
     }

@@ -24,6 +24,8 @@ done
 [ ! -d /run/pengine-handover ] || echo "gate=closed"
 echo "pengine=$(command -v pengine)"
 echo "pengined-version=$(pengined --version | cut -d' ' -f2)"
+echo "pengined-program=$(readlink "/proc/$(systemctl show --property=MainPID --value pengined.service)/exe")"
+[ ! -e /etc/pengine/webhook ] || echo "webhook=$(sha256sum </etc/pengine/webhook)"
 
 # Prints the last value of a variable in some files, without quotes.
 setting() {
@@ -56,6 +58,10 @@ echo "quorum-device=$(corosync_value quorum.device.model)"
 votes=$(corosync-quorumtool -s)
 echo "$votes" | sed -n 's/^Total votes: *\([0-9]*\).*/votes-total=\1/p; s/^Quorum: *\([0-9]*\).*/votes-needed=\1/p'
 echo "$votes" | sed -n 's/^ *[0-9][0-9]*  *\([0-9][0-9]*\) .*(local).*/votes-own=\1/p'
+echo "members=$(corosync-cmapctl runtime.members | sed -n 's/^runtime[.]members[.]\([0-9]*\)[.]status .* joined$/\1/p' | sort -n | paste -sd ' ')"
+compared='\(ring[0-9]_addr\|token\|consensus\|crypto_cipher\|crypto_hash\|cluster_name\)'
+echo "corosync-written=$(sed -n "s/^[[:space:]]*${compared}[[:space:]]*:[[:space:]]*\([^[:space:]]*\).*/\1:\2/p" /etc/corosync/corosync.conf | paste -sd ' ')"
+echo "corosync-running=$(corosync-cmapctl | sed -n "s/^\(totem\|nodelist[.]node[.][0-9]*\)[.]$compared (.*) = /\2:/p" | paste -sd ' ')"
 echo "token-ms=$(corosync_value runtime.config.totem.token)"
 echo "consensus-ms=$(corosync_value runtime.config.totem.consensus)"
 

@@ -148,6 +148,8 @@ struct Daemon {
     palette: Palette,
     /// The end of the time that the user has given the command.
     deadline: Option<Instant>,
+    /// What the command adds to its answer in JSON.
+    fields: serde_json::Map<String, serde_json::Value>,
 }
 
 impl Daemon {
@@ -159,6 +161,7 @@ impl Daemon {
             format: common.output_as,
             palette: Palette::of_process(),
             deadline: None,
+            fields: serde_json::Map::new(),
         }
     }
 
@@ -280,10 +283,19 @@ impl Daemon {
     fn show(&self, text: impl FnOnce(Palette) -> String, value: &impl Serialize) -> Result<(), CommandError> {
         let text = match self.format {
             OutputFormat::Text => text(self.palette),
-            OutputFormat::Json => json(value)?,
+            OutputFormat::Json if self.fields.is_empty() => json(value)?,
+            OutputFormat::Json => json(&WithFields { fields: &self.fields, value })?,
         };
         print_stdout(text).map(|_| ())
     }
+}
+
+#[derive(Serialize)]
+struct WithFields<'a, T> {
+    #[serde(flatten)]
+    fields: &'a serde_json::Map<String, serde_json::Value>,
+    #[serde(flatten)]
+    value: T,
 }
 
 /// Asks for the state of the cluster.

@@ -1,6 +1,7 @@
 //! What `pengine cluster remove` asks of the running cluster.
 
 use pengine::Cib;
+use pengine::cib::EditableCib;
 use pengine::cib::edit::remove_mentions_of_nodes;
 use pengine::crm_language::remove;
 use pengine_control::exit_status;
@@ -46,9 +47,23 @@ pub(crate) fn remove_node(socket: &SocketArg, name: &str) -> Result<(), CommandE
     if ids_and_names(socket)?.iter().all(|(_, known)| known != name) {
         return Ok(());
     }
-    daemon_at(socket).edit(|cib| {
-        remove(cib, &[name.to_owned()]).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
-        remove_mentions_of_nodes(cib, |node| node == name);
-        Ok(())
-    })
+    daemon_at(socket).edit(|cib| remove_from(cib, name))
+}
+
+/// Shows what the configuration loses with a node, for those who want to add it again.
+pub(crate) fn show_losses(socket: &SocketArg, name: &str) -> Result<(), CommandError> {
+    if ids_and_names(socket)?.iter().all(|(_, known)| known != name) {
+        return Ok(());
+    }
+    let (before, _) = daemon_at(socket).configuration()?;
+    let mut after = before.clone();
+    remove_from(&mut after, name)?;
+    let losses = super::configure::lines(&pengine::crm_language::difference(&before, &after));
+    crate::output::print_stdout(format!("Without {name}, the configuration loses this:\n{losses}")).map(drop)
+}
+
+fn remove_from(cib: &mut EditableCib, name: &str) -> Result<(), CommandError> {
+    remove(cib, &[name.to_owned()]).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+    remove_mentions_of_nodes(cib, |node| node == name);
+    Ok(())
 }

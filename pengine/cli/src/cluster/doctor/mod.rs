@@ -1,6 +1,7 @@
 //! `pengine cluster doctor`: checks on all nodes what no CIB shows.
 
 mod cold_start;
+mod running;
 mod services;
 mod times;
 
@@ -52,6 +53,10 @@ pub(super) fn examine_all(members: &[Member<'_>]) -> Result<Findings, CommandErr
     let remotes = addresses(&cib);
     let fencing = FenceSetup::read(&cib, &Settings { now: real_now(), ..Settings::default() });
     let has_devices = members.iter().any(|member| fencing.candidates(member.name).next().is_some());
+    for name in fencing.unfenceable_nodes().filter(|name| has_devices && names.contains(name)) {
+        let problem = "no fence device can fence this node, so its resources can't be recovered if it fails";
+        problems.entry(problem.to_owned()).or_default().insert(name);
+    }
     for (name, address) in &remotes {
         if has_devices && fencing.candidates(name).next().is_none() {
             problems
@@ -109,9 +114,14 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
             "pacemaker.service is masked. The compatibility package makes that unit start and stop pengined, so pengined refuses \
              to start, and 'systemctl stop pacemaker' has no effect. Unless that is intended, run 'systemctl unmask pacemaker'",
         ),
+        (
+            setup.text("webhook") != own.text("webhook"),
+            "/etc/pengine/webhook differs from the one on this machine, or one of them is missing",
+        ),
         (setup.is_enabled("pacemaker") && setup.is_enabled("pengined"), "both pacemaker and pengined start at boot; disable one"),
     ];
     let mut problems: Vec<String> = conditions.iter().filter(|(holds, _)| *holds).map(|(_, text)| (*text).to_owned()).collect();
+    problems.extend(running::problems(&setup, own));
     problems.extend(times::problems(&setup, cib, manager));
     problems.extend((!setup.is_active(manager.unit())).then(|| format!("{} doesn't run", manager.unit())));
     problems.extend(boot_problem(&setup, manager));

@@ -138,7 +138,7 @@ impl Manager {
     }
 
     /// Saves such a file on a machine where it doesn't run. Its earlier configurations stay as copies.
-    pub(super) fn import(self, machine: Machine<'_>, file: &[u8]) -> Result<(), CommandError> {
+    pub(in crate::cluster) fn import(self, machine: Machine<'_>, file: &[u8]) -> Result<(), CommandError> {
         let script = match self {
             Self::Pengined => "pengined --import /dev/stdin".to_owned(),
             Self::Pacemaker => format!(

@@ -84,7 +84,7 @@ pub(super) fn on_remotes(cib: &Cib, next: Manager) -> Result<Vec<String>, Comman
         match Setup::of(Machine { address: Some(&address) }) {
             Ok(setup) => found.extend(setup.remote_obstacle().map(|obstacle| format!("{name}: {obstacle}"))),
             Err(_) => print_line(&format!(
-                "The remote node {name} can't be reached by ssh as root, so it was not checked for sbd. \
+                "The remote node {name} can't be reached by ssh with root's rights, so it was not checked for sbd. \
                 Make sure that sbd doesn't run on it, because pengined doesn't support sbd on remote nodes"
             ))?,
         }

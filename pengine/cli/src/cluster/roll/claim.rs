@@ -11,8 +11,8 @@ use crate::live::steering::Steering;
 pub(super) fn refuse_others(cib: &Cib, here: &str) -> Result<(), CommandError> {
     let Some((node, origin)) = rolled_nodes(cib).find(|&(_, origin)| origin != here) else { return Ok(()) };
     Err(incomplete(format_args!(
-        "a roll that was begun on {origin} is working on {node}, or has stopped there. Continue it on {origin}, or give it up with \
-         'pengine cluster roll --abandon'"
+        "a roll that was begun on {origin} is working on {node}, or has stopped there. Continue it on {origin}. If that is \
+         down, run 'pengine cluster roll --abandon' here, and begin a new roll with --node for the nodes that are left"
     )))
 }
 

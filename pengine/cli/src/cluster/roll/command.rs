@@ -33,13 +33,28 @@ pub(super) enum End {
     NeverStarted,
 }
 
+/// Fails unless a machine has the program of a command. Otherwise the roll would drain the node in vain.
+pub(super) fn require_program(member: Member<'_>, words: &[String]) -> Result<(), CommandError> {
+    let Some(program) = words.first() else { return Ok(()) };
+    let search = format!("cd / && command -v -- {} || true", quote(program));
+    if !member.machine.run("sh -s", search.as_bytes())?.is_empty() {
+        return Ok(());
+    }
+    let advice = if program.contains([' ', '=']) { ". For a line of the shell, write: -- sh -c 'LINE'" } else { "" };
+    Err(incomplete(format_args!("nothing was changed, because {} has no program '{program}'{advice}", member.name)))
+}
+
 impl Attempt<'_> {
     pub(super) fn start(self, words: &[String]) -> Result<(), CommandError> {
         self.script("start", [self.member.name].into_iter().chain(words.iter().map(String::as_str))).map(drop)
     }
 
     /// Waits for its end, however long that takes. The patience is for a machine that can't be reached.
-    pub(super) fn follow(self, patience: Patience) -> Result<End, CommandError> {
+    pub(super) fn follow(
+        self,
+        patience: Patience,
+        mut meanwhile: impl FnMut() -> Result<(), CommandError>,
+    ) -> Result<End, CommandError> {
         let mut shown = 0;
         loop {
             let answer = patience.wait(|| self.script("look", [(shown + 1).to_string().as_str()]).map(Ok))?;
@@ -60,6 +75,7 @@ impl Attempt<'_> {
             if let Some(end) = end {
                 return Ok(end);
             }
+            meanwhile()?;
             sleep(PAUSE);
         }
     }
@@ -84,12 +100,12 @@ mod tests {
         let (member, patience) = (Member { name: "alice", machine: Machine { address: None } }, Patience(Duration::ZERO));
         let attempt = |id| Attempt { member, folder: folder.path().to_str().unwrap(), id };
         let words = ["sh", "-c", "echo \"$PENGINE_NODE $0\"; exit 3", "it's $HOME"].map(str::to_owned);
-        assert_eq!(attempt("1").follow(patience).unwrap(), End::NeverStarted);
+        assert_eq!(attempt("1").follow(patience, || Ok(())).unwrap(), End::NeverStarted);
         attempt("1").start(&words).unwrap();
-        assert_eq!(attempt("1").follow(patience).unwrap(), End::Exited(3));
+        assert_eq!(attempt("1").follow(patience, || Ok(())).unwrap(), End::Exited(3));
         assert_eq!(std::fs::read_to_string(folder.path().join("output")).unwrap(), "alice it's $HOME\n");
-        assert_eq!(attempt("2").follow(patience).unwrap(), End::NeverStarted);
+        assert_eq!(attempt("2").follow(patience, || Ok(())).unwrap(), End::NeverStarted);
         attempt("2").start(&["sh", "-c", "kill -KILL 0"].map(str::to_owned)).unwrap();
-        assert_eq!(attempt("2").follow(patience).unwrap(), End::Lost);
+        assert_eq!(attempt("2").follow(patience, || Ok(())).unwrap(), End::Lost);
     }
 }

@@ -125,6 +125,7 @@ impl RollArgs {
         if is_new {
             confirm("Begin?", self.yes)?;
         }
+        explain_interruption().map_err(|error| CommandError::new(status::SOFTWARE, error))?;
         Roll { site, lock, record }.run(self.unattended)
     }
 
@@ -162,6 +163,7 @@ impl RollArgs {
         let turns = site.plan(&rest, &targets, task.reboots, &leniency);
         site.check(&rest, &targets, &turns, &leniency)
             .map_err(|error| incomplete(format_args!("nothing was changed, because {}", error.message)))?;
+        targets.iter().try_for_each(|target| command::require_program(target.member(), &task.command))?;
         print_line(&text::plan(&turns))?;
         let (first, left) = (leniency.survey(&rest), turns.into_iter().map(|turn| turn.node).collect());
         Ok(Record { task, leniency, began: rest.settings.now, first, done: Vec::new(), current: None, left, report: None })
@@ -215,6 +217,21 @@ impl RollArgs {
         leniency.ignores_problems |= self.force;
         Ok(leniency)
     }
+}
+
+/// Lets Ctrl-C say what it leaves behind.
+fn explain_interruption() -> std::io::Result<()> {
+    let mut signals = signal_hook::iterator::Signals::new([signal_hook::consts::SIGINT])?;
+    let explain = move || {
+        signals.forever().try_for_each(|signal| {
+            crate::output::print_note(
+                "the roll is interrupted. Its node may still be in standby, and a command that has begun there keeps running. Continue \
+                 with 'pengine cluster roll', or give it up with --abandon",
+            );
+            signal_hook::low_level::emulate_default_handler(signal)
+        })
+    };
+    std::thread::Builder::new().spawn(explain).map(drop)
 }
 
 fn show_result(mut record: Record, lock: Option<&Lock>, was_repeated: bool) -> Result<(), CommandError> {

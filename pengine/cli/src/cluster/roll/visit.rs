@@ -53,7 +53,7 @@ impl Visitor<'_> {
                     self.drain(&watch)?;
                     self.start_command(note)?
                 }
-                Phase::FollowCommand { attempt } => self.follow_command(&attempt, note)?,
+                Phase::FollowCommand { attempt } => self.follow_command(&attempt, &watch, note)?,
                 Phase::Reboot => self.reboot(&watch, note)?,
                 Phase::AwaitBoot { old_boot } => self.await_boot(&old_boot)?,
                 Phase::Rejoin => self.rejoin()?,
@@ -110,9 +110,21 @@ impl Visitor<'_> {
             if let Some(lack) = lacks.iter().find(|lack| lack.kind.is_outage()) {
                 self.say(&format!("ending the standby, because {lack}"))?;
                 self.set_standby(false)?;
+            } else {
+                self.give_back(watch)?;
             }
             Err(error)
         })
+    }
+
+    /// Ends the standby if the cluster has lost another node. The command must have succeeded, or not have begun.
+    fn give_back(&self, watch: &Watch<'_>) -> Result<(), CommandError> {
+        let lost = watch.lost_nodes()?;
+        if lost.is_empty() || self.visit.keeps_standby || !self.target.is_in_standby(&self.site.steering.cib()?) {
+            return Ok(());
+        }
+        self.say(&format!("ending the standby, because the cluster has lost {}", lost.join(", ")))?;
+        self.set_standby(false)
     }
 
     fn attempt<'s>(&'s self, id: &'s str) -> Attempt<'s> {
@@ -130,9 +142,18 @@ impl Visitor<'_> {
         self.attempt(&attempt).start(&self.task.command).map(|()| phase)
     }
 
-    fn follow_command(&self, attempt: &str, note: Note<'_>) -> Result<Phase, CommandError> {
+    fn follow_command(&self, attempt: &str, watch: &Watch<'_>, note: Note<'_>) -> Result<Phase, CommandError> {
         let name = &self.target.name;
-        let problem = match self.attempt(attempt).follow(self.site.patience)? {
+        let mut is_told = false;
+        let tell_losses = || match watch.lost_nodes() {
+            Ok(lost) if !lost.is_empty() && !std::mem::replace(&mut is_told, true) => self.say(&format!(
+                "the cluster has lost {}. This node can take resources again only after the command",
+                lost.join(", ")
+            )),
+            // The command may be restarting the daemon, and must be followed to its end anyway.
+            _ => Ok(()),
+        };
+        let problem = match self.attempt(attempt).follow(self.site.patience, tell_losses)? {
             End::Exited(0) => return self.after_command(note),
             End::NeverStarted => return Ok(Phase::Drain),
             End::Exited(status) => format!("the command has failed on {name} with exit status {status}"),
@@ -160,8 +181,9 @@ impl Visitor<'_> {
     fn reboot(&self, watch: &Watch<'_>, note: Note<'_>) -> Result<Phase, CommandError> {
         let machine = self.target.machine();
         // The command may have taken long.
-        self.drain(watch)?;
-        self.target.quorum_obstacle(&Setup::of(machine)?).map_or(Ok(()), |obstacle| Err(incomplete(obstacle)))?;
+        let keeps_quorum =
+            |()| self.target.quorum_obstacle(&Setup::of(machine)?).map_or(Ok(()), |obstacle| Err(incomplete(obstacle)));
+        self.drain(watch).and_then(keeps_quorum).or_else(|error| self.give_back(watch).and(Err(error)))?;
         let old_boot = boot::id(machine)?.ok_or_else(|| incomplete(format_args!("{} is shutting down", self.target.name)))?;
         let phase = Phase::AwaitBoot { old_boot };
         note(&phase)?;
@@ -188,6 +210,13 @@ impl Visitor<'_> {
     /// Many sites don't start the cluster at boot.
     fn rejoin(&self) -> Result<Phase, CommandError> {
         let (steering, name) = (&self.site.steering, &self.target.name);
+        if !self.target.is_remote
+            && Setup::of(self.target.machine())?.runs_old_daemon()
+            && self.target.is_in_standby(&steering.cib()?)
+        {
+            self.say("restarting pengined, because it was upgraded")?;
+            self.target.machine().text("systemctl restart pengined")?;
+        }
         self.say("waiting for it to join the cluster")?;
         self.start_units()?;
         let mut is_cleaned = !self.target.is_remote;

@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use pengine::roll::{Lack, LackKind, Survey};
+use pengine::roll::{Lack, Survey};
 use pengine_control::{ClusterStatus, Failure};
 
 use super::super::patience::{incomplete, items};
@@ -51,7 +51,7 @@ impl<'a> Watch<'a> {
             self.refuse_trouble(&rest)?;
             let survey = self.leniency.survey(&rest);
             let (lacks, hold) = (lacks(&survey), hold(&survey));
-            if let Some(lack) = lacks.iter().find(|lack| lack.kind != LackKind::Candidate) {
+            if let Some(lack) = lacks.iter().find(|lack| !lack.kind.is_of_replication()) {
                 first_rest = None;
                 let is_stuck = stuck_since.get_or_insert_with(Instant::now).elapsed() > GRACE;
                 let service = &lack.service;
@@ -72,6 +72,18 @@ impl<'a> Watch<'a> {
         })
     }
 
+    /// The other cluster nodes that have gone since then.
+    pub(super) fn lost_nodes(&self) -> Result<Vec<String>, CommandError> {
+        let is_other =
+            |name: &str| name != self.node && self.site.members.iter().any(|member| member.name.eq_ignore_ascii_case(name));
+        let gone = self.site.steering.status()?.nodes.into_iter().filter(|node| !node.online).map(|node| node.name);
+        Ok(gone.filter(|name| is_other(name) && self.was_online(name)).collect())
+    }
+
+    fn was_online(&self, name: &str) -> bool {
+        self.earlier.nodes.iter().any(|node| node.name == name && node.online)
+    }
+
     fn refuse_trouble(&self, rest: &Rest) -> Result<(), CommandError> {
         let (earlier, now) = (&self.earlier, &rest.status);
         let is_same =
@@ -79,10 +91,9 @@ impl<'a> Watch<'a> {
         // The connection of a remote node has the node's name, and fails while the node is away.
         let failures =
             now.failures.iter().filter(|new| new.resource != self.node && !earlier.failures.iter().any(|old| is_same(old, new)));
-        let was_online = |name: &str| earlier.nodes.iter().any(|node| node.name == name && node.online);
         let is_machine = |name: &str| name != self.node && self.site.targets(&rest.cib).iter().any(|target| target.name == name);
         let gone =
-            now.nodes.iter().filter(|node| node.unclean || !node.online && was_online(&node.name) && is_machine(&node.name));
+            now.nodes.iter().filter(|node| node.unclean || !node.online && self.was_online(&node.name) && is_machine(&node.name));
         let gone =
             gone.map(|node| format!("{} {}", node.name, if node.unclean { "has to be fenced" } else { "has gone offline" }));
         let quorum = (earlier.have_quorum && !now.have_quorum).then(|| "the cluster has lost quorum".to_owned());

@@ -138,24 +138,51 @@ impl LoadArgs {
             LoadModeArg::Replace => LoadMode::Replace,
             LoadModeArg::Push => LoadMode::Push,
         };
-        let text = source.read_text()?;
-        if is_xml(&text) {
-            let reason = format_args!(
-                "{} is XML, but this command expects crm shell syntax; use 'pengine cib replace' to load XML",
-                source.name()
-            );
+        load_text(document, &read_commands(&source, mode)?, &source.name(), mode, &self.edit)
+    }
+}
+
+/// Reads a file that must be in the crm language.
+pub(super) fn read_commands(source: &Source, mode: LoadMode) -> Result<String, CommandError> {
+    let text = source.read_text()?;
+    if is_xml(&text) {
+        let reason = format_args!(
+            "{} is XML, but this command expects crm shell syntax; use 'pengine cib replace' to load XML",
+            source.name()
+        );
+        return Err(CommandError::new(status::UNREADABLE, reason));
+    }
+    if let Some(foreign) = ForeignText::of(&text) {
+        let reason = format!("{}: {foreign}", source.name());
+        // Without commands, the other modes would remove the whole configuration.
+        if foreign != ForeignText::NoCommands || mode != LoadMode::Update {
             return Err(CommandError::new(status::UNREADABLE, reason));
         }
-        if let Some(foreign) = ForeignText::of(&text) {
-            let reason = format!("{}: {foreign}", source.name());
-            // Without commands, the other modes would remove the whole configuration.
-            if foreign != ForeignText::NoCommands || mode != LoadMode::Update {
-                return Err(CommandError::new(status::UNREADABLE, reason));
-            }
-            print_error(&reason);
-        }
-        load_text(document, &text, &source.name(), mode, &self.edit)
+        print_error(&reason);
     }
+    Ok(text)
+}
+
+/// A configuration after a text with this name is loaded into it.
+pub(super) fn loaded(
+    document: &Document<'_>,
+    before: &EditableCib,
+    (text, name): (&str, &str),
+    mode: LoadMode,
+    warns: bool,
+) -> Result<EditableCib, CommandError> {
+    let catalog = document.agents();
+    let find_provider = |agent: &str| catalog.usual_provider(agent);
+    let options = LoadOptions { provider: &find_provider, ..LoadOptions::new(mode) };
+    let mut cib = before.clone();
+    let warnings = load(&mut cib, text, &options).map_err(|errors| {
+        let error = language_errors::report(text, name, &errors);
+        CommandError { message: format!("{}; nothing was changed", error.message), ..error }
+    })?;
+    if warns {
+        language_errors::warn(text, name, &warnings);
+    }
+    Ok(cib)
 }
 
 /// Loads a text into the configuration, and saves that.
@@ -166,21 +193,13 @@ pub(super) fn load_text(
     mode: LoadMode,
     edit: &EditArgs,
 ) -> Result<(), CommandError> {
-    let catalog = document.agents();
-    let find_provider = |agent: &str| catalog.usual_provider(agent);
-    let options = LoadOptions { provider: &find_provider, ..LoadOptions::new(mode) };
     let mut is_first = true;
     repeat_if_stale(|| {
         let (before, version) = document.read()?;
-        let mut cib = before.clone();
-        let warnings = load(&mut cib, text, &options).map_err(|errors| {
-            let error = language_errors::report(text, name, &errors);
-            CommandError { message: format!("{}; nothing was changed", error.message), ..error }
-        })?;
+        let mut cib = loaded(document, &before, (text, name), mode, is_first)?;
         // A command that is typed names only what it is meant to change.
         let notes = if mode == LoadMode::Add { Vec::new() } else { document.keep_records(&before, &mut cib).notes() };
         if std::mem::take(&mut is_first) {
-            language_errors::warn(text, name, &warnings);
             notes.into_iter().for_each(print_note);
             document.check_agents(&before, &cib, edit)?;
         }

@@ -91,10 +91,11 @@ pub(super) fn diff_with_file(daemon: &Daemon, file: &Path) -> Result<(), Command
     daemon.show(text, &BTreeMap::from([("changes", &changes)]))
 }
 
-fn lines(changes: &[CommandChange]) -> String {
+pub(in crate::live) fn lines(changes: &[CommandChange]) -> String {
     let of_element = |CommandChange { element, removed, added, .. }: &CommandChange| {
         let lines = removed.iter().map(|line| format!("- {line}\n")).chain(added.iter().map(|line| format!("+ {line}\n")));
-        format!("{element}:\n{}", lines.collect::<String>())
+        let secret = (removed.is_empty() && added.is_empty()).then(|| "  a secret value differs\n".to_owned());
+        format!("{element}:\n{}", lines.chain(secret).collect::<String>())
     };
     changes.iter().map(of_element).collect()
 }

@@ -1,5 +1,6 @@
 //! `pengine configure`: reads and changes the configuration in the language of `crm configure`.
 
+mod apply;
 mod changes;
 mod document;
 mod editor;
@@ -23,6 +24,7 @@ use super::preview::Refuses;
 use super::{CommonArgs, Daemon};
 use changes::{change, load_text, save};
 use document::Document;
+pub(super) use log::lines;
 use new_resource::NewResource;
 pub(crate) use short_forms::PropertyArgs;
 pub(super) use short_forms::{MaintenanceArgs, ValueArgs};
@@ -61,6 +63,8 @@ enum ConfigureCommand {
     Show(ShowArgs),
     /// Load a text into the configuration
     Load(LoadArgs),
+    /// Make the cluster match a file, but keep its standbys, maintenances, moves and the agents' attributes
+    Apply(apply::ApplyArgs),
     /// Change the configuration in your editor ($EDITOR), and see the plan before it is saved
     Edit(EditorArgs),
     /// Save the whole configuration as text, with passwords
@@ -273,6 +277,13 @@ impl ConfigureArgs {
                     "only a running cluster keeps a log of configuration changes; leave out --xml-file",
                 ));
             }
+            ConfigureCommand::Apply(_) if self.xml_file.is_some() => {
+                return Err(CommandError::new(
+                    exit_status::USAGE,
+                    "'apply' is for a running cluster; for a file, use 'load replace'",
+                ));
+            }
+            ConfigureCommand::Apply(args) => return args.run(daemon),
             ConfigureCommand::Log => return log::log(daemon),
             ConfigureCommand::Diff { file: Some(file), .. } => return log::diff_with_file(daemon, file),
             ConfigureCommand::Diff { number, .. } => return log::diff(daemon, *number),

@@ -1,0 +1,43 @@
+//! Compares what a node really sees and runs with to its files, and to this machine.
+
+use super::super::setup::Setup;
+
+pub(super) fn problems(setup: &Setup, own: &Setup) -> Vec<String> {
+    let mut problems = Vec::new();
+    let [members, own_members] = [setup, own].map(|setup| setup.text("members"));
+    if members != own_members && !members.is_empty() && !own_members.is_empty() {
+        problems.push(format!(
+            "the cluster is split: corosync sees the node ids {members} there, and {own_members} on this machine. Check the network. If \
+             the key has changed, run 'corosync-cfgtool -R' on a node that has not restarted since"
+        ));
+    }
+    let running = Vec::from_iter(setup.text("corosync-running").split_whitespace());
+    let unheeded = Vec::from_iter(setup.text("corosync-written").split_whitespace().filter(|written| !running.contains(written)));
+    if !running.is_empty() && !unheeded.is_empty() {
+        problems.push(format!(
+            "corosync runs without these settings of its file, so the next reboot may isolate a node: {}. Run 'corosync-cfgtool -R'. If \
+             that refuses them, run 'pengine cluster stop' and 'start'",
+            unheeded.join(", ")
+        ));
+    }
+    if setup.runs_old_daemon() {
+        problems
+            .push("pengined was upgraded, but the old version still runs. Run 'pengine cluster restart-daemon' there".to_owned());
+    }
+    problems
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_real_differences_are_named() {
+        let own = "members=1 2\ncorosync-written=token:3000\ncorosync-running=crypto_hash:none token:3000\n";
+        let found = |other: &str| problems(&Setup::parse(&format!("{own}{other}")), &Setup::parse(own)).concat();
+        assert_eq!(found("") + &found("members=\ncorosync-running="), "");
+        assert!(found("members=3").contains("split"));
+        assert!(found("corosync-written=token:5000").contains("token:5000"));
+        assert!(found("pengined-program=/usr/sbin/pengined (deleted)").contains("restart-daemon"));
+    }
+}

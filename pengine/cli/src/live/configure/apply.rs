@@ -1,0 +1,74 @@
+//! `pengine configure apply`: makes the cluster's configuration match a file, apart from what belongs to the running cluster.
+
+use std::io::{IsTerminal as _, stdin};
+use std::path::PathBuf;
+
+use clap::Args;
+use pengine::crm_language::{LoadMode, difference_in_settings};
+use pengine::keep_live_settings;
+use serde_json::{Map, json};
+
+use super::super::change::{confirm, repeat_if_stale};
+use super::super::{Daemon, OutputFormat};
+use super::EditArgs;
+use super::changes::{loaded, read_commands};
+use super::document::{Base, Document};
+use super::log::lines;
+use crate::input::Source;
+use crate::output::{print_note, print_stdout};
+use crate::{CommandError, status};
+
+#[derive(Debug, Args)]
+pub(super) struct ApplyArgs {
+    /// The whole configuration as text; `-` is standard input
+    file: PathBuf,
+    /// Only show the differences; the exit status is 1 if there are any
+    #[arg(long, conflicts_with_all = ["dry_run", "wait"])]
+    check: bool,
+    /// Don't ask for confirmation
+    #[arg(long)]
+    yes: bool,
+    #[command(flatten)]
+    edit: EditArgs,
+}
+
+impl ApplyArgs {
+    pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
+        let source = Source::of(&self.file);
+        let text = read_commands(&source, LoadMode::Replace)?;
+        repeat_if_stale(|| self.apply(daemon, &text, &source.name()))
+    }
+
+    fn apply(&self, daemon: &Daemon, text: &str, name: &str) -> Result<(), CommandError> {
+        let document = Document::Cluster(daemon);
+        let (live, version) = document.read()?;
+        let mut wanted = loaded(&document, &live, (text, name), LoadMode::Replace, true)?;
+        document.keep_records(&live, &mut wanted);
+        let overruled = Vec::from_iter(keep_live_settings(&live, &mut wanted)).join(", ");
+        if !overruled.is_empty() {
+            print_note(format!("the running cluster decides about these, so the file's values are ignored: {overruled}"));
+        }
+        let changes = difference_in_settings(&live, &wanted, &document.agents().secret_names([live.root(), wanted.root()]));
+        let is_changed = !changes.is_empty() && !self.check && !self.edit.change.is_dry_run();
+        let fields = Map::from_iter([("changed".to_owned(), json!(is_changed)), ("changes".to_owned(), json!(changes))]);
+        if changes.is_empty() {
+            return daemon.show(|_| format!("Nothing to do: the cluster matches {name}\n"), &fields);
+        }
+        if self.check {
+            daemon.show(|_| lines(&changes), &fields)?;
+            let error =
+                CommandError::new(status::INCOMPLETE, format_args!("the cluster differs from {name}; nothing was changed"));
+            return Err(CommandError { has_result: true, ..error });
+        }
+        document.check_agents(&live, &wanted, &self.edit)?;
+        let base = Base::exactly(version);
+        if matches!(daemon.format, OutputFormat::Text) {
+            print_stdout(lines(&changes) + "\n")?;
+            if is_changed && !self.yes && stdin().is_terminal() {
+                document.show_plan(&wanted, &base, &self.edit)?;
+                confirm("Apply it?", false)?;
+            }
+        }
+        Document::Cluster(&Daemon { fields, ..daemon.clone() }).save(&wanted, &base, &self.edit, &[])
+    }
+}
