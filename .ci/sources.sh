@@ -38,7 +38,7 @@ step_scripts() {
     "$linters/bin/ruff" format --no-cache --check tests/clients tests/drills tests/machines tests/vms benches/placement
     "$linters/bin/mypy" --strict --cache-dir=/dev/null tests/drills/rig tests/drills/check
     MYPYPATH=tests/drills "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/drills/storm/{storm,judge,histories,teeth,weather}
-    "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/machines/{site_of_machines.py,stack.py,check,check-causes,check-stacks}
+    "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/machines/{site_of_machines.py,database.py,stack.py,check,check-causes,check-stacks}
     MYPYPATH=tests/machines "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/vms/{rig,check,guest/programs/writer}
     "$linters/bin/mypy" --strict --cache-dir=/dev/null --ignore-missing-imports benches/placement
   else
@@ -46,8 +46,8 @@ step_scripts() {
   fi
   if command -v shellcheck >/dev/null; then
     shellcheck --external-sources --check-sourced .ci/run benches/{against,compare} tests/soak tests/drills/agents/* tests/drills/{build-released,unpack-remoted} tests/drills/rig/launch.sh \
-      tests/machines/{build-released,fence_note,machines,mirror} tests/vms/guest/{prepare,wake,programs/{fence_vms,log-in,plug-in,recorder,serve-iscsi}} \
-      console/vendor/rebuild.sh packaging/{programs,stage,monitoring/pengine-alert,{rpm,debian,static}/{build,test},rpm/mocks/systemctl} \
+      tests/machines/{build-released,fence_note,fence_power,machines,mirror} tests/vms/guest/{prepare,wake,programs/{fence_vms,log-in,plug-in,recorder,serve-iscsi}} \
+      console/vendor/rebuild.sh packaging/{programs,stage,monitoring/pengine-alert,postgresql/{prepare,recover,rejoin},{rpm,debian,static}/{build,test},rpm/mocks/systemctl} \
       pengine/cli/src/cluster/{setup,report/collect,roll/command,handover/gate,handover/wait}.sh daemon/agents/{resource.d/pengine/Dlm,fence/*}
   else
     skip "shellcheck is not installed"

@@ -219,6 +219,7 @@ fi
 /usr/lib/systemd/system/pengine-audit.service
 /usr/lib/systemd/system/pengine-audit.timer
 /usr/lib/systemd/system/pengine-console.service
+/usr/lib/systemd/system/pengine-postgresql-*.service
 /usr/share/bash-completion/completions/pengine
 /usr/share/fish/vendor_completions.d/pengine.fish
 /usr/share/zsh/vendor-completions/_pengine

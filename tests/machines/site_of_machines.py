@@ -3,8 +3,11 @@
 import os
 import shutil
 import subprocess
+import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from pathlib import Path
 
 from common import CHECKOUT, Failure, guide_blocks, wait
@@ -27,7 +30,8 @@ class Site:
         if released:
             shutil.copytree(released, self.shared / "released")
         shutil.copytree(HERE / "units", self.shared / "units")
-        shutil.copy(HERE / "fence_note", self.shared)
+        for agent in HERE.glob("fence_*"):
+            shutil.copy(agent, self.shared)
         shutil.copy(CHECKOUT / "fixtures/daemon-web/nginx.conf", self.shared)
 
     def close(self) -> None:
@@ -71,7 +75,7 @@ class Site:
             self.machines("up", name, host, "Etc/UTC" if self.dress.is_plain else ZONE)
             if not self.dress.is_plain:
                 self.run(name, f"uname -n | grep -x {host}; date +%z | grep 30$; echo 'echo Welcome' >/root/.bashrc")
-            self.run(name, "install /shared/fence_note /usr/sbin")
+            self.run(name, "install /shared/fence_* /usr/sbin")
             if packages:
                 self.run(name, f"dpkg --install /shared/{packages}/*.deb")
             self.run(name, "[ -e /shared/key ] || ssh-keygen -q -N '' -t ed25519 -f /shared/key")
@@ -81,6 +85,30 @@ class Site:
     def reboot(self, name: str) -> None:
         self.machines("off", name)
         self.machines("up", name)
+
+    @contextmanager
+    def power_switch(self) -> Iterator[None]:
+        """Carry out the requests of fence_power meanwhile."""
+        requests, has_ended = self.shared / "power", threading.Event()
+        requests.mkdir(exist_ok=True)
+
+        def serve() -> None:
+            while not has_ended.wait(0.05):
+                for request in requests.iterdir():
+                    action, name = self.dress.take_off(request.name).split("@")
+                    self.machines("kill", name)
+                    request.unlink()
+                    if action == "reboot":
+                        # The machine may be fenced again before its boot is complete.
+                        pool.submit(self.machines, "up", name, check=False)
+
+        with ThreadPoolExecutor(16) as pool:
+            server = pool.submit(serve)
+            try:
+                yield
+            finally:
+                has_ended.set()
+                server.result()
 
     def expect(self, condition: object, complaint: str) -> None:
         if not condition:

@@ -1,0 +1,110 @@
+"""The cluster of the PostgreSQL guide, with a machine that keeps writing to it."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+from common import guide_blocks
+from site_of_machines import Site
+
+TIMEOUTS = "connect_timeout=2 tcp_user_timeout=2000 keepalives_idle=1 keepalives_interval=1"
+ALL = ["alice", "bob", "carol"]
+ADDRESS = "192.0.2.100"
+LOCAL = "cd /; runuser -u postgres -- psql -XqAt"
+PSQL = f"psql -XqAt 'host={ADDRESS} user=shop password=shop dbname=postgres {TIMEOUTS}'"
+CLIENT = f"""while sleep 0.5; do
+  while sleep 0.1; do echo 'insert into rows values (gen_random_uuid()) returning id;'; done |
+    {PSQL} -v ON_ERROR_STOP=1 >>/shared/acknowledged
+done"""
+TABLE = "create role shop login password 'shop'; create table public.rows (id uuid); grant all on rows to shop"
+SCORE = "/var/lib/pengine/tools/crm_attribute --name master-db --lifetime forever --query --quiet --default 0"
+PASSWORD = r"""<<<"it's a:\secret" """
+ALL_ONLINE = "pengine crm_mon -1 | grep 'Online: . alice bob carol'"
+
+
+def follow_the_guide(site: Site, fence_agent: str, options: str = "") -> None:
+    site.boot(*ALL)
+    site.boot("client", packages=None)
+    nodes = " ".join(f"{name}=192.0.2.{number}" for number, name in enumerate(ALL, 1))
+    site.run("alice", f"pengine cluster init --name web {nodes}")
+    site.run("alice", "pengine cluster propagate")
+    for name in ALL:
+        # The image has the packages, but doesn't start the server.
+        site.run(name, f"echo PENGINED_OPTIONS={options} >/etc/default/pengined; pg_ctlcluster 17 main start")
+    site.follow_guide("Start it", *ALL, only=slice(1, None))
+    site.wait_for("alice", ALL_ONLINE)
+    site.run("alice", f"pengine configure primitive power stonith:{fence_agent} pcmk_host_list=alice,bob,carol")
+
+    install, first, copy, load = guide_blocks("database", "Prepare PostgreSQL")
+    quorum, _ = guide_blocks("database", "Prepare for a power cut")
+    count = (3 * install + first + 2 * copy + load + quorum).count("\n")
+    site.expect(count <= 20, f"the guide takes {count} commands")
+    for name, command in zip(ALL, [first, copy, copy], strict=True):
+        site.run(name, f"{command.strip()} {PASSWORD}")
+    site.run("alice", load)
+    wait_for_redundancy(site)
+    found = site.attempt("alice", "pengine cluster doctor").stdout
+    site.expect("wait_for_all" in found, f"the doctor doesn't miss wait_for_all: {found}")
+    site.run("alice", f"{quorum}pengine cluster doctor")
+
+    site.run("alice", f'{LOCAL} -c "{TABLE}"')
+    site.write("client", CLIENT)
+    site.run("client", "touch /shared/acknowledged; systemd-run --property IgnoreSIGPIPE=no bash /shared/client")
+    wait_for_writes(site, "at first")
+
+
+def score(site: Site, name: str, asked: str) -> int:
+    return int(site.run(asked, f"{SCORE} --node {name}"))
+
+
+def primary(site: Site) -> str:
+    def find() -> list[str]:
+        return [name for name in ALL if site.attempt(name, f"ip address | grep -F {ADDRESS}/").returncode == 0]
+
+    site.wait(find, "there is no primary")
+    return find()[0]
+
+
+def wait_for_redundancy(site: Site) -> None:
+    leader = primary(site)
+    streaming = "select count(*) from pg_stat_replication where state = 'streaming' and sync_state = 'quorum'"
+    site.wait_for(leader, f'{LOCAL} -c "{streaming}" | grep -x 2')
+    site.wait_for(leader, " && ".join(f"[ $({SCORE} --node {name}) -gt 1 ]" for name in ALL))
+    site.wait_for(leader, "pengine status | grep ^Idle")
+
+
+def acknowledged(site: Site) -> list[str]:
+    return (site.shared / "acknowledged").read_text().split("\n")[:-1]
+
+
+def wait_for_writes(site: Site, when: str) -> None:
+    before = len(acknowledged(site))
+    site.wait(lambda: len(acknowledged(site)) > before + 10, f"the client can't write {when}")
+
+
+def expect_all_rows(site: Site, when: str) -> None:
+    wait_for_writes(site, when)
+    promised = set(acknowledged(site))
+    lost = promised - set(site.attempt("client", f"{PSQL} -c 'select id from rows'").stdout.split())
+    site.expect(not lost, f"{len(lost)} of {len(promised)} acknowledged rows are lost {when}")
+    print(f"all {len(promised)} acknowledged rows are there {when}", flush=True)
+
+
+def hold_back_a_replica(site: Site) -> tuple[str, str]:
+    """Return the replica that lags, and the current one. The one that lags has the better score."""
+    wait_for_redundancy(site)
+    leader = primary(site)
+    current, lagging = sorted(set(ALL) - {leader}, key=lambda name: score(site, name, leader))
+    site.run(lagging, f"ip route add unreachable {ADDRESS}")
+    wait_for_writes(site, "while a replica lags")
+    return lagging, current
+
+
+def at_once(site: Site, verb: str, *names: str) -> None:
+    print(f"{verb}: {', '.join(names)}", flush=True)
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(lambda name: site.machines(verb, name), names))
+
+
+def copy_by_hand(site: Site, name: str) -> None:
+    commands = guide_blocks("database", "If a replica doesn't rejoin")[0].replace("alice", name)
+    site.run(name, f"{{ {commands} }} {PASSWORD}")
+    wait_for_redundancy(site)
