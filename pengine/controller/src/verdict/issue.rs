@@ -128,7 +128,7 @@ pub enum IssueKind {
         offline: Vec<String>,
         out_of_service: Vec<String>,
     },
-    /// A replica could not take over, although it has had time to catch up.
+    /// A replica could not take over.
     UnfitReplica {
         resource: String,
         node: String,
@@ -296,6 +296,14 @@ impl Issue {
         groups
     }
 
+    /// The place in a list. Nodes that await fencing go by their names, because a file doesn't tell which attempts have failed.
+    pub(super) fn rank(&self) -> (u8, ProblemKind, &str) {
+        match self.what.urgency() {
+            (group, ProblemKind::UncleanNode | ProblemKind::FailedFencing) => (group, ProblemKind::UncleanNode, self.subject()),
+            (group, category) => (group, category, ""),
+        }
+    }
+
     fn is_like(&self, other: &Self) -> bool {
         let (Some(own), Some(others)) = (self.shortfall(), other.shortfall()) else { return false };
         // A remedy for one resource would seem to help all of them.
@@ -398,7 +406,7 @@ impl IssueKind {
     }
 
     /// The place in a list: danger to data, then what halts the whole cluster, then downtime, then all else.
-    pub(super) fn urgency(&self) -> (u8, ProblemKind) {
+    fn urgency(&self) -> (u8, ProblemKind) {
         let group = match self {
             Self::Duplicate(duplicate) => u8::from(!duplicate.is_promoted),
             Self::FencingCostsQuorum { .. } => 2,

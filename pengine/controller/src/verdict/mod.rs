@@ -110,6 +110,15 @@ impl Verdict {
         self.issues.retain_mut(keeps);
     }
 
+    /// Without quorum, the missing nodes may be the majority, which runs the resources. Nobody should be told to confirm that they are off.
+    pub(crate) fn drop_unsafe_confirmations(&mut self) {
+        if self.issues.iter().any(|issue| issue.what == IssueKind::NoQuorum { is_ignored: false }) {
+            for issue in &mut self.issues {
+                issue.remedy.take_if(|remedy| matches!(remedy, Remedy::ConfirmOff { .. }));
+            }
+        }
+    }
+
     /// Drops the causes that may name constraints and attributes, for a user from whom access control lists hide those.
     pub fn hide_explanations(&mut self) {
         self.issues.retain(|issue| !matches!(issue.what, IssueKind::LeftoverMove(_)));
@@ -135,6 +144,6 @@ fn is_same_failure(one: &Issue, other: &Issue) -> bool {
 impl Extend<Issue> for Verdict {
     fn extend<I: IntoIterator<Item = Issue>>(&mut self, issues: I) {
         self.issues.extend(issues);
-        self.issues.sort_by_key(|issue| issue.what.urgency());
+        self.issues.sort_by(|one, other| one.rank().cmp(&other.rank()));
     }
 }

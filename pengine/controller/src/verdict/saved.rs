@@ -14,7 +14,8 @@ impl Verdict {
     pub fn with_status(cib: &Cib, settings: &Settings) -> (ClusterStatus, Self) {
         let fencing_fails = !nodes_with_attribute(cib, FAILED_FENCING).is_empty();
         let circumstances = Circumstances { is_careful: is_of_pengined(cib), fencing_fails, ..Circumstances::default() };
-        let (verdict, reading) = Self::with_reading(cib, settings, circumstances);
+        let (mut verdict, reading) = Self::with_reading(cib, settings, circumstances);
+        verdict.drop_unsafe_confirmations();
         (status_of(cib, &reading.status), verdict)
     }
 

@@ -143,13 +143,7 @@ impl Overview<'_> {
             true
         });
         verdict.extend(known);
-        if !self.context.members.online().quorum && !self.context.acts_as_with_quorum() {
-            // The missing nodes may be the majority, which runs the resources.
-            verdict.retain(|issue| {
-                issue.remedy.take_if(|remedy| matches!(remedy, Remedy::ConfirmOff { .. }));
-                true
-            });
-        }
+        verdict.drop_unsafe_confirmations();
     }
 
     /// None unless a person has requested the fencing.
