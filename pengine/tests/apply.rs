@@ -58,3 +58,11 @@ fn a_move_goes_with_its_resource_and_an_empty_file_removes_nothing() {
     cluster.text(&format!("{} --wait", apply(&cluster, &FILE.replace("primitive mail ocf:heartbeat:Dummy\n", ""))));
     assert!(!cluster.text("configure show").contains("mail"));
 }
+
+#[test]
+fn nothing_is_ignored_or_ended_in_silence() {
+    let cluster = Cluster::running(FILE);
+    expect(&cluster, &apply(&cluster, &FILE.replace("rack=1", "rack=1 db-tier=gold")), 0, "keeps its own values of db-tier");
+    cluster.text("resource ban dbs c --wait");
+    expect(&cluster, &apply(&cluster, &FILE.replace("dbs", "databases")), 1, "the members of dbs");
+}

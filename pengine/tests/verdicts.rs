@@ -181,6 +181,7 @@ fn a_replica_that_stays_unfit_is_a_problem() {
     };
     expect(&cluster, "node attribute set b master-db -1000 --lifetime=reboot --wait", 0, "");
     expect(&cluster, "status", 0, "no problems");
+    expect(&cluster, "status", 0, "Notes:\n  * the replica of db on b can't take over");
     expect(&cluster, &much_later(), 0, "Problems:\n  * the replica of db on b can't take over");
     expect(&cluster, "node standby c --wait", 0, "");
     expect(&cluster, &much_later(), 0, "Problems:\n  * no replica of db can take over now");

@@ -38,7 +38,7 @@ pub use analysis::{
     careful::is_of_pengined,
     digests::{Digest, OperationDigests},
     left_alone::{LeftAlone, Objection},
-    live_settings::keep_live_settings,
+    live_settings::{dissolved_with_live_settings, keep_live_settings},
     masking::Masks,
     rebalancing::Rebalancing,
     resource_settings::ResourceSettings,

@@ -16,14 +16,13 @@ const REPAIR: &str = "-repair";
 pub(super) fn issues(redundancy: &Redundancy, status: &ClusterStatus) -> Vec<Issue> {
     let resource = || redundancy.resource.clone();
     let explain = || Remedy::Explain { resource: resource() };
-    let mut unfit = redundancy.those(Fitness::Unfit);
+    let [mut unfit, mut catching_up] = [Fitness::Unfit, Fitness::CatchingUp].map(|fitness| redundancy.those(fitness));
     let mut issues = Vec::new();
     if redundancy.is_lost() {
         let [offline, out_of_service] =
             [Fitness::Offline, Fitness::OutOfService].map(|fitness| Vec::from_iter(redundancy.those(fitness)));
-        let catching_up = redundancy.those(Fitness::CatchingUp);
-        let is_lasting = catching_up.is_empty() && !(unfit.is_empty() && offline.is_empty());
-        let outdated = Vec::from_iter(&std::mem::take(&mut unfit) | &catching_up);
+        let is_lasting = !unfit.is_empty() || catching_up.is_empty() && !offline.is_empty();
+        let outdated = Vec::from_iter(&std::mem::take(&mut unfit) | &std::mem::take(&mut catching_up));
         let what = IssueKind::NoCandidate { resource: resource(), outdated, offline, out_of_service };
         issues.push(if is_lasting { Issue::problem(what, explain()) } else { Issue::note(what, explain()) });
     }
@@ -32,14 +31,15 @@ pub(super) fn issues(redundancy: &Redundancy, status: &ClusterStatus) -> Vec<Iss
             continue;
         };
         unfit.remove(&own.node);
+        catching_up.remove(&own.node);
         let what = IssueKind::UnfitReplica { resource: resource(), node: own.node.clone() };
         issues.push(Issue { explanation: need.value.clone(), ..Issue::problem(what, None) });
     }
     // Without a primary there is nothing to follow, and that is an issue of its own.
     if !redundancy.those(Fitness::Primary).is_empty() {
-        issues.extend(
-            unfit.into_iter().map(|node| Issue::problem(IssueKind::UnfitReplica { resource: resource(), node }, explain())),
-        );
+        let what = |node| IssueKind::UnfitReplica { resource: resource(), node };
+        issues.extend(unfit.into_iter().map(|node| Issue::problem(what(node), explain())));
+        issues.extend(catching_up.into_iter().map(|node| Issue::note(what(node), None)));
     }
     issues
 }

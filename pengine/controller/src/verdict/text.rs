@@ -55,6 +55,7 @@ impl Issue {
                     .map(|(nodes, one, several)| with_verb(&Vec::from_iter(nodes.iter().map(String::as_str)), one, several));
                 Vec::from_iter(texts).join(", and ")
             }
+            IssueKind::UnfitReplica { .. } if self.level == super::Level::Note => "it may still be catching up".to_owned(),
             IssueKind::UnfitReplica { .. } => {
                 "its promotion score is negative or missing, so it probably doesn't replicate".to_owned()
             }
@@ -401,7 +402,7 @@ impl fmt::Display for Remedy {
                 format!("add a fence device for {node}; 'pengine audit' says why the present ones can't fence it")
             }
             Self::RepairUnprobed { resource, node } => {
-                let id = format!("repair-{resource}-on-{node}");
+                let id = format!("repair-{resource}");
                 let ban = pengine_command(&["configure", "location", &id, resource, "resource-discovery=never", "-inf:", node]);
                 format!("run '{ban}', boot {node}, repair {resource} there, and then delete that constraint")
             }

@@ -68,6 +68,14 @@ impl AgentRecords {
         (!records.is_empty()).then(|| list(&records))
     }
 
+    /// The same without the records that the new configuration doesn't mention.
+    #[must_use]
+    pub fn stated_in(mut self, new: &EditableCib) -> Self {
+        let stated = pairs(new);
+        self.kept.retain(|record| stated.contains_key(record));
+        self
+    }
+
     /// Whether both configurations have the same records.
     #[must_use]
     pub fn is_empty(&self) -> bool {

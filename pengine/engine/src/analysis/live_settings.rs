@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::explain::DRBD_CONSTRAINT;
 use crate::cib::edit::{MoveKind, Sets, is_resource};
-use crate::cib::{EditableCib, ElementId, ElementRef};
+use crate::cib::{EditableCib, ElementId, ElementRef, parse_bool};
 
 /// Our own commands begin the names of their attributes and constraints with this.
 const OWN: &str = "pengine-";
@@ -58,6 +58,26 @@ impl Owner {
         let sets = element.children_named(self.kind_of_sets()).filter(|set| set.child("rule").is_none());
         sets.flat_map(ElementRef::children).filter_map(|pair| Some((pair.attr("name").filter(is_live)?, pair))).collect()
     }
+}
+
+/// The groups and clones that have a maintenance, a move or a ban, and that a new configuration dissolves or renames while it keeps
+/// a member. That member would lose it.
+#[must_use]
+pub fn dissolved_with_live_settings(live: &EditableCib, new: &EditableCib) -> Vec<String> {
+    let (owners, constraints) = (Owner::all(new), temporary_constraints(live));
+    let stays = |id: &str| owners.contains_key(&Owner::Resource(id.to_owned()));
+    let is_in_force =
+        |(name, pair): &(&str, ElementRef<'_>)| pair.attr("value").and_then(parse_bool) == Some(*name == "maintenance");
+    let mut dissolved = Vec::new();
+    for (owner, element) in Owner::all(live) {
+        let (Owner::Resource(id), element) = (&owner, live.element(element)) else { continue };
+        let has_any = owner.live_pairs(element).iter().any(is_in_force)
+            || constraints.iter().any(|&(_, constraint)| live.element(constraint).attr("rsc") == Some(id));
+        if has_any && !stays(id) && element.descendants().filter_map(ElementRef::id).any(stays) {
+            dissolved.push(id.clone());
+        }
+    }
+    dissolved
 }
 
 /// Gives a new configuration the standbys, maintenances, moves and bans of the live one, and what the cluster has set itself. Returns

@@ -37,7 +37,7 @@ impl Turn {
                 format!("{service} would have no primary while {node} is away")
             }
             Obstacle::Meanwhile(Lack { service, kind: LackKind::Successor }) => {
-                format!("{service} would have no working replica while {node} is away, which blocks synchronous commits")
+                format!("{service} would have no working replica while {node} is away, which blocks synchronous commits. Bring its other replicas back first")
             }
             Obstacle::Meanwhile(Lack { service, .. }) => format!("{service} has nowhere else to run while {node} is away"),
             Obstacle::Afterwards(Lack { service, kind: LackKind::Primary }) => {

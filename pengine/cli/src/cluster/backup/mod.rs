@@ -141,8 +141,8 @@ impl Restore {
             EditableCib::parse(&self.archive.configuration).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
         if let Some(records) = AgentRecords::remove(&mut cib) {
             print_note(format!(
-                "the restore leaves out {records}, because old values could get outdated data promoted. If no primary comes up, choose \
-                 it as you did for the first start"
+                "the restore leaves out {records}, because old values could get outdated data promoted. If no primary comes up, see \
+                 \"If no node is the primary\" in the manual"
             ));
         }
         Hold::Maintenance.set(&mut cib);

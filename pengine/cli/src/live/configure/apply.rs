@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use pengine::crm_language::{LoadMode, difference_in_settings};
-use pengine::keep_live_settings;
+use pengine::{AgentRecords, dissolved_with_live_settings, keep_live_settings};
 use serde_json::{Map, json};
 
 use super::super::change::{confirm, repeat_if_stale};
@@ -43,6 +43,7 @@ impl ApplyArgs {
         let document = Document::Cluster(daemon);
         let (live, version) = document.read()?;
         let mut wanted = loaded(&document, &live, (text, name), LoadMode::Replace, true)?;
+        AgentRecords::between(&live, &wanted).stated_in(&wanted).notes().into_iter().for_each(print_note);
         document.keep_records(&live, &mut wanted);
         let overruled = Vec::from_iter(keep_live_settings(&live, &mut wanted)).join(", ");
         if !overruled.is_empty() {
@@ -59,6 +60,14 @@ impl ApplyArgs {
             let error =
                 CommandError::new(status::INCOMPLETE, format_args!("the cluster differs from {name}; nothing was changed"));
             return Err(CommandError { has_result: true, ..error });
+        }
+        let dissolved = dissolved_with_live_settings(&live, &wanted).join(", ");
+        if !dissolved.is_empty() && !self.edit.change.is_forced() {
+            let problem = format_args!(
+                "nothing was changed, because the file has the members of {dissolved} under another name or none, so they would lose \
+                 its maintenance, move or ban. End that first, or add --force"
+            );
+            return Err(CommandError::new(status::INCOMPLETE, problem));
         }
         document.check_agents(&live, &wanted, &self.edit)?;
         let base = Base::exactly(version);
