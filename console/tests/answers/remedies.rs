@@ -27,7 +27,7 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, fo
     // Nobody repairs anything here.
     commands.retain(|(_, result)| !result.starts_with("after "));
     let Some((command, result)) = chance.choice(commands) else { return Ok(()) };
-    let command = if text.contains("needs --force") { command.replace(" &&", " --force &&") + " --force" } else { command };
+    let command = if text.contains("needs --force") { forced(&command) } else { command };
     let made = live.program.run(&command);
     let after = live.settle()?;
     let details = || format!("{question}: {command} -> {result}\n  {}  {before:?}\n  {after:?}", made.errors);
@@ -39,6 +39,11 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, fo
     }
     found.require(harmed.is_subset(&named(subject, &result)), "4 harm", details);
     Ok(())
+}
+
+fn forced(commands: &str) -> String {
+    let force = |one: &str| if one.contains(" -- ") { one.replace(" -- ", " --force -- ") } else { format!("{one} --force") };
+    Vec::from_iter(commands.split(" && ").map(force)).join(" && ")
 }
 
 enum Wish {
