@@ -236,7 +236,7 @@ fn each_command_has_examples_that_work() {
                 .collect();
             match name {
                 // These need a running cluster or an editor, or judge the configuration, so only their words are checked.
-                "log" | "diff" | "undo" | "edit" | "verify" => words.push("--help"),
+                "apply" | "log" | "diff" | "undo" | "edit" | "verify" => words.push("--help"),
                 "modgroup" => drop(scratch.ok(&["group", "web", "vip", "server"])),
                 _ => {}
             }

@@ -37,6 +37,7 @@ const HELP: &[Help] = &[
     other("diff", &[("Show change 12 of the log", "12")]),
     other("save", &[("Make a backup, which 'load replace' restores", "backup.crm")]),
     other("edit", &[("Edit one resource", "vip")]),
+    other("apply", &[("See whether the cluster matches a file", "cluster.crm --check"), ("Make it match", "cluster.crm --wait")]),
     other("load", &[("See what loading a file would do", "update web.crm --dry-run")]),
     other("set", &[("Change a parameter and a timeout together", "vip.ip=192.0.2.11 vip.monitor.timeout=30s")]),
     other("unset", &[("Let the agent choose the netmask", "vip.cidr_netmask")]),
