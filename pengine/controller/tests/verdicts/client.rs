@@ -88,6 +88,7 @@ fn without_instance_number(name: &str) -> String {
 pub enum Claim {
     Stopped,
     Failed,
+    NoReplica,
     Other,
 }
 
@@ -113,6 +114,7 @@ pub fn problems(world: &mut World) -> Vec<Complaint> {
         claim: match problem.kind {
             ProblemKind::StoppedResource => Claim::Stopped,
             ProblemKind::FailedResource => Claim::Failed,
+            _ if problem.text.starts_with("no replica of") => Claim::NoReplica,
             _ => Claim::Other,
         },
         text: format!("{:?}: {} ({}) [{}]", problem.kind, problem.text, problem.cause, problem.remedy),

@@ -32,12 +32,13 @@ pub fn check_problems(layout: &Layout, truth: &Truth, problems: &[Complaint], re
 }
 
 fn is_false(claim: Claim, primitive: &Primitive, facts: &Facts) -> bool {
-    facts.is_healthy
-        || match claim {
-            Claim::Stopped => !primitive.is_cloned && !facts.nodes.is_empty() && !facts.has_failed,
-            Claim::Failed => !facts.has_failed && !facts.is_down() && facts.lost_on.is_empty(),
-            Claim::Other => false,
-        }
+    match claim {
+        Claim::NoReplica => facts.is_healthy && facts.nodes != facts.primaries,
+        _ if facts.is_healthy => true,
+        Claim::Stopped => !primitive.is_cloned && !facts.nodes.is_empty() && !facts.has_failed,
+        Claim::Failed => !facts.has_failed && !facts.is_down() && facts.lost_on.is_empty(),
+        Claim::Other => false,
+    }
 }
 
 pub fn check_roles(site: &mut Site, truth: &Truth, problems: &[Complaint], record: &mut Record) {
