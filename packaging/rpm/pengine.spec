@@ -219,7 +219,6 @@ fi
 /usr/lib/systemd/system/pengine-audit.service
 /usr/lib/systemd/system/pengine-audit.timer
 /usr/lib/systemd/system/pengine-console.service
-/usr/lib/systemd/system/pengine-postgresql-*.service
 /usr/share/bash-completion/completions/pengine
 /usr/share/fish/vendor_completions.d/pengine.fish
 /usr/share/zsh/vendor-completions/_pengine
@@ -236,6 +235,7 @@ fi
 /usr/sbin/pengine_dlm_fence
 /usr/lib/systemd/system/pengined.service
 /usr/lib/systemd/system/pengined-units.target
+/usr/lib/systemd/system/pengine-postgresql-*.service
 /usr/lib/systemd/system/libpod-.scope.d
 /usr/lib/systemd/system/pacemaker.service.d
 /usr/lib/systemd/system/pengine-audit.service.d
