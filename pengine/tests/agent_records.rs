@@ -116,3 +116,19 @@ fn the_property_of_an_agent_is_not_undone() {
     let output = cluster.run(&format!("configure undo {} --yes", entry["number"]));
     assert!(String::from_utf8_lossy(&output.stderr).contains("a resource agent may have made"), "{output:?}");
 }
+
+#[test]
+fn a_load_neither_lifts_nor_brings_back_a_ban_that_guards_data() {
+    for id in ["drbd-fence-by-handler-r0-dbs", "pengine-rejoin-db-a"] {
+        let cluster = after_failover();
+        cluster.text(&format!("configure location {id} dbs -inf: a"));
+        fs::write(path(&cluster, "banned.crm"), cluster.text("configure save -")).unwrap();
+        for (command, file) in [("configure load replace", "backup.crm"), ("cib replace --force", "backup.xml")] {
+            cluster.text(&format!("{command} {}", path(&cluster, file)));
+            assert!(cluster.text("configure show").contains(id), "{command}");
+        }
+        cluster.text(&format!("configure delete {id}"));
+        cluster.text(&format!("configure load replace {}", path(&cluster, "banned.crm")));
+        assert!(!cluster.text("configure show").contains(id));
+    }
+}

@@ -7,9 +7,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::agent::{is_kept_by_agent, is_setting_of_agent};
 use crate::analysis::check::is_option;
-use crate::cib::edit::{OPTIONS_SET, Sets, pairs_named};
+use crate::analysis::explain::DRBD_CONSTRAINT;
+use crate::cib::edit::{OPTIONS_SET, Sets, is_resource, pairs_named};
 use crate::cib::{ConfiguredResource, EditableCib, ElementId, ElementRef};
 use crate::read::history::matching::base_name;
+
+/// How the id of the ban begins under which a former PostgreSQL primary is rewound.
+const REJOIN_BAN: &str = "pengine-rejoin-";
 
 /// A permanent attribute of a node, or a cluster property.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,6 +29,8 @@ pub struct AgentRecords {
     kept: Vec<Record>,
     /// Those of resources that the live configuration knows nothing about.
     taken: Vec<Record>,
+    /// The ids of the constraints that guard data. The live configuration decides about these, too.
+    guards: Vec<String>,
 }
 
 impl AgentRecords {
@@ -38,7 +44,7 @@ impl AgentRecords {
         // A record outlasts the removal of its resource.
         let is_known = |record: &Record| old_agents.own(&record.name) || old_pairs.keys().any(|old| old.name == record.name);
         let (kept, taken) = differing.filter(|record| new_agents.own(&record.name)).cloned().partition(is_known);
-        Self { kept, taken }
+        Self { kept, taken, guards: differing_guards(live, new) }
     }
 
     /// Gives a new configuration the live values.
@@ -47,6 +53,8 @@ impl AgentRecords {
         for record in &records.kept {
             restore(new, record, live_pairs.get(record).copied());
         }
+        let live_guards = guards(live);
+        records.guards.iter().for_each(|id| restore_guard(new, id, live_guards.get(id.as_str()).copied()));
         records
     }
 
@@ -54,7 +62,7 @@ impl AgentRecords {
     pub fn keep_in_xml(live: &EditableCib, xml: &mut String) -> Self {
         let Ok(mut new) = EditableCib::parse(xml) else { return Self::default() };
         let records = Self::keep(live, &mut new);
-        if !records.kept.is_empty() {
+        if !records.kept.is_empty() || !records.guards.is_empty() {
             *xml = new.to_xml();
         }
         records
@@ -65,7 +73,10 @@ impl AgentRecords {
         let agents = Agents::of(cib);
         let records = Vec::from_iter(pairs(cib).into_keys().filter(|record| agents.own(&record.name)));
         records.iter().for_each(|record| restore(cib, record, None));
-        (!records.is_empty()).then(|| list(&records))
+        let guards = Vec::from_iter(guards(cib).into_keys().map(str::to_owned));
+        guards.iter().for_each(|id| restore_guard(cib, id, None));
+        let removed = Vec::from_iter((!records.is_empty()).then(|| list(&records)).into_iter().chain(guards));
+        (!removed.is_empty()).then(|| removed.join(", "))
     }
 
     /// The same without the records that the new configuration doesn't mention.
@@ -73,13 +84,14 @@ impl AgentRecords {
     pub fn stated_in(mut self, new: &EditableCib) -> Self {
         let stated = pairs(new);
         self.kept.retain(|record| stated.contains_key(record));
+        self.guards.retain(|id| guards(new).contains_key(id.as_str()));
         self
     }
 
     /// Whether both configurations have the same records.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.kept.is_empty() && self.taken.is_empty()
+        self.kept.is_empty() && self.taken.is_empty() && self.guards.is_empty()
     }
 
     /// What the user should know about a load.
@@ -100,7 +112,52 @@ impl AgentRecords {
                 list(&self.taken)
             ));
         }
+        if !self.guards.is_empty() {
+            notes.push(format!(
+                "a load doesn't add, change or remove {}, because such a constraint keeps outdated data from being used. To remove \
+                 one, use 'pengine configure delete'",
+                self.guards.join(", ")
+            ));
+        }
         notes
+    }
+}
+
+/// Whether the location constraint with this id keeps outdated or half-repaired data from being used.
+pub(super) fn guards_data(id: &str) -> bool {
+    id.starts_with(DRBD_CONSTRAINT) || id.starts_with(REJOIN_BAN)
+}
+
+fn guards(cib: &EditableCib) -> BTreeMap<&str, ElementRef<'_>> {
+    let locations = cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_location"));
+    locations.filter_map(|location| Some((location.id().filter(|id| guards_data(id))?, location))).collect()
+}
+
+/// A guard comes and goes with its resource, so only those of resources in both configurations count.
+fn differing_guards(live: &EditableCib, new: &EditableCib) -> Vec<String> {
+    let has_resource = |cib: &EditableCib, guard: ElementRef<'_>| {
+        let mut elements = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+        elements.any(|element| is_resource(element.name()) && element.id() == guard.attr("rsc"))
+    };
+    let (old_guards, new_guards) = (guards(live), guards(new));
+    let mut differing = BTreeSet::new();
+    for (&id, &guard) in old_guards.iter().chain(&new_guards) {
+        let is_same = old_guards.get(id).zip(new_guards.get(id)).is_some_and(|(old, new)| old.is_same_as(*new));
+        if !is_same && has_resource(live, guard) && has_resource(new, guard) {
+            differing.insert(id.to_owned());
+        }
+    }
+    Vec::from_iter(differing)
+}
+
+fn restore_guard(new: &mut EditableCib, id: &str, live: Option<ElementRef<'_>>) {
+    let loaded = guards(new).get(id).map(|guard| guard.element_id());
+    if let Some(loaded) = loaded {
+        new.tree_mut().remove(loaded);
+    }
+    if let Some(live) = live {
+        let section = new.section_mut("constraints");
+        new.tree_mut().add_copy(Some(section), live);
     }
 }
 

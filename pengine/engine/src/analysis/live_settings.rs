@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::explain::DRBD_CONSTRAINT;
+use super::agent_records::guards_data;
 use crate::cib::edit::{MoveKind, Sets, is_resource};
 use crate::cib::{EditableCib, ElementId, ElementRef, parse_bool};
 
@@ -127,7 +127,7 @@ fn add_pair(new: &mut EditableCib, owner: &Owner, element: ElementId, name: &str
 
 /// Moves and bans, and the constraints that keep outdated data from being used.
 fn temporary_constraints(cib: &EditableCib) -> Vec<(String, ElementId)> {
-    let is_temporary = |id: &&str| MoveKind::of_id(id).is_some() || id.starts_with(OWN) || id.starts_with(DRBD_CONSTRAINT);
+    let is_temporary = |id: &&str| MoveKind::of_id(id).is_some() || id.starts_with(OWN) || guards_data(id);
     let locations = cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_location"));
     locations.filter_map(|location| Some((location.id().filter(is_temporary)?.to_owned(), location.element_id()))).collect()
 }
