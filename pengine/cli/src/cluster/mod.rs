@@ -16,6 +16,7 @@ mod rights;
 mod roll;
 mod setup;
 mod shutdown;
+mod tar_entry;
 
 use std::path::{Path, PathBuf};
 

@@ -10,6 +10,7 @@ use bzip2::write::BzEncoder;
 use pengine::Cib;
 
 use super::super::files::Files;
+use super::super::tar_entry::append_private;
 
 /// The files and directories of each node, relative to its root. A restore writes no others, apart from corosync's two files.
 pub(super) const SETTINGS: [&str; 14] = [
@@ -51,13 +52,7 @@ impl Archive {
         let nodes = self.nodes.iter().map(|(name, settings)| (format!("nodes/{name}.tar"), &settings[..]));
         let mut archive = tar::Builder::new(BzEncoder::new(Vec::new(), Compression::default()));
         for (name, bytes) in common.into_iter().map(|(name, bytes)| (name.to_owned(), bytes)).chain(nodes) {
-            let mut header = tar::Header::new_gnu();
-            header.set_size(bytes.len() as u64);
-            header.set_mode(0o600);
-            header.set_uid(0);
-            header.set_gid(0);
-            header.set_mtime(now);
-            archive.append_data(&mut header, name, bytes)?;
+            append_private(&mut archive, name, now, bytes)?;
         }
         archive.into_inner()?.finish()
     }

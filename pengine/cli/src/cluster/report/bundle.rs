@@ -13,6 +13,8 @@ use pengine::{Cib, Masks};
 use pengine_host::files::{GzipPacker, ReadError};
 use pengine_host::pacemaker::{FoundInput, Report, SavedInput, is_action_log};
 
+use super::super::tar_entry::append_private;
+
 /// The name of a node's CIB.
 pub(super) const CIB: &str = "cib.xml";
 
@@ -80,15 +82,8 @@ impl Bundle {
         let documents = || present().chain(self.inputs.inputs.iter().map(FoundInput::text)).filter_map(|text| parse(text).ok());
         let mut masks = Masks::of(names, documents);
         let (mut archive, mut left_out) = (tar::Builder::new(BzEncoder::new(output, Compression::default())), Vec::new());
-        let mut append = |path: &Path, modified: u64, bytes: &[u8]| {
-            let mut header = tar::Header::new_gnu();
-            header.set_size(bytes.len() as u64);
-            header.set_mode(0o600);
-            header.set_uid(0);
-            header.set_gid(0);
-            header.set_mtime(modified);
-            archive.append_data(&mut header, root.join(path), bytes)
-        };
+        let mut append =
+            |path: &Path, modified: u64, bytes: &[u8]| append_private(&mut archive, root.join(path), modified, bytes);
         for (path, text) in &self.texts {
             match if path.ends_with(CIB) { masked(&mut masks, Ok(text.clone())) } else { Ok(masks.hide(&plain(text))) } {
                 Ok(text) => append(path, now, text.as_bytes())?,
