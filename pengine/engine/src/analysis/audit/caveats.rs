@@ -4,8 +4,11 @@ use super::monitors::Unnoticed;
 use super::premises::Premises;
 use crate::analysis::fencing::{FenceSetup, lacks_watchdog};
 use crate::analysis::membership::never_joined;
-use crate::cib::Cib;
-use crate::model::{Cluster, NodeId};
+use crate::analysis::redundancy::{Fitness, Redundancy};
+use crate::cib::{Cib, ElementRef};
+use crate::model::{Cluster, NodeId, Settings};
+use crate::read::constraints;
+use crate::schedule::Snapshot;
 
 /// A gap in the configuration. The scenarios take it into account, but it may do more harm when services run elsewhere.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,12 +34,23 @@ pub enum Caveat {
     Leftovers(Vec<String>),
     /// A user of storage lacks its constraints, as this message of `check` says.
     UntiedStorage(String),
+    /// These replicas run, but can't take over from their primary.
+    #[non_exhaustive]
+    UnfitReplicas {
+        /// The primitive.
+        resource: String,
+        /// Their nodes.
+        nodes: Vec<String>,
+    },
 }
 
 impl Caveat {
     /// Whether the verdict can't be believed without it.
     pub(crate) fn is_grave(&self) -> bool {
-        matches!(self, Self::Unfenceable(_) | Self::NoWatchdog | Self::NeverJoined(_) | Self::UntiedStorage(_))
+        matches!(
+            self,
+            Self::Unfenceable(_) | Self::NoWatchdog | Self::NeverJoined(_) | Self::UntiedStorage(_) | Self::UnfitReplicas { .. }
+        )
     }
 }
 
@@ -68,4 +82,19 @@ pub(super) fn all(setup: Option<&FenceSetup>, unnoticed: &Unnoticed) -> Vec<Cave
     let unfenceable = (!nodes.is_empty()).then_some(Caveat::Unfenceable(nodes));
     let unmonitored = (!services.is_empty()).then_some(Caveat::Unmonitored(services));
     unfenceable.into_iter().chain(obstacles).chain(unmonitored).collect()
+}
+
+/// While another replica could take over, no single failure shows an unfit one.
+pub(super) fn unfit_replicas(cib: &Cib, settings: &Settings) -> Vec<Caveat> {
+    let mut resources = cib.resources().into_iter().flat_map(ElementRef::children);
+    if !resources.any(|resource| matches!(resource.name(), "clone" | "master" | "bundle")) {
+        return Vec::new();
+    }
+    let mut run = Snapshot::read(cib, settings).run;
+    constraints::read(&mut run);
+    let caveat = |redundancy: Redundancy| {
+        let nodes = Vec::from_iter(redundancy.those(Fitness::Unfit));
+        (!nodes.is_empty()).then_some(Caveat::UnfitReplicas { resource: redundancy.resource, nodes })
+    };
+    Redundancy::all(&run).into_iter().filter_map(caveat).collect()
 }

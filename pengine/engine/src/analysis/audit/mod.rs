@@ -137,6 +137,7 @@ impl Audit {
         old_histories::drop_instance_numbers(&mut cib, &settings);
         let (mut environment, mut assumptions) = Environment::of(&cib, &settings, premises);
         assumptions.extend((!tickets.is_empty()).then_some(Assumption::Tickets(tickets)));
+        environment.caveats.extend(caveats::unfit_replicas(&cib, &settings));
         let mut configuration = Configuration::read(&cib, &settings);
         let mut present = FirstState::default();
         let Ok((stable, services)) = run_observed(&mut cib, &settings, &configuration, &environment, &[], &mut present);

@@ -88,6 +88,9 @@ impl Display for Caveat {
                 listed(nodes, "nodes")
             ),
             Self::UntiedStorage(message) => f.write_str(message),
+            Self::UnfitReplicas { resource, nodes } => {
+                write!(f, "{resource} can't take over on {}; 'pengine explain {resource}' says why", listed(nodes, "nodes"))
+            }
         }
     }
 }

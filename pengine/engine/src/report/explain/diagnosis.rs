@@ -1,11 +1,10 @@
 //! Shows the short answer: the main cause in one sentence, and what helps.
 
 use crate::analysis::explain::{
-    ActionNote, Answer, Caveats, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, NodeVerdict, Observation, Obstacle,
-    PromotionNote, Wait,
+    ActionNote, Answer, Caveats, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, NodeVerdict, Observation, Obstacle, Wait,
 };
 use crate::cib::Score;
-use crate::model::{PrintedKey, Role};
+use crate::model::PrintedKey;
 use crate::report::outcome::Tense;
 use crate::report::passage::{Item, Passage, PassageKind, Topic, page_of};
 
@@ -21,7 +20,6 @@ use super::observations::{advisable, without_coordinator};
 use super::remedy::{general_advice, remedy_item};
 use super::resource::{Detail, part_text};
 use super::text_of;
-use super::words::names_text;
 
 /// How many nodes the text names. JSON has all of them.
 const SHOWN_NODES: usize = 8;
@@ -295,28 +293,7 @@ impl Answer {
         let details = self.details();
         let more = (details.len() > SHOWN_NODES).then(|| format!("and {} more nodes", details.len() - SHOWN_NODES));
         let items = details.into_iter().take(SHOWN_NODES).chain(more).map(Item::from).collect();
-        let cause = Passage { kind: PassageKind::Sentence, text: self.sentence(), items };
-        [cause].into_iter().chain(self.missing_successor().map(|text| Passage::new(PassageKind::Sequel, text))).collect()
-    }
-
-    /// Says so if the agent has ruled out all nodes that could take over from the primary.
-    fn missing_successor(&self) -> Option<String> {
-        let MainCause::Promoted { nodes, .. } = &self.cause else { return None };
-        let (primaries, others): (Vec<_>, Vec<_>) =
-            nodes.iter().filter(|note| note.next_role.is_some()).partition(|note| note.next_role == Some(Role::Promoted));
-        let is_ruled_out =
-            |note: &&PromotionNote| note.agent_score.is_none_or(Score::is_negative) && note.total.is_some_and(Score::is_negative);
-        let names = |notes: &[&PromotionNote]| names_text(&notes.iter().map(|note| &note.node).collect::<Vec<_>>());
-        (matches!(primaries[..], [only] if only.is_promoted) && !others.is_empty() && others.iter().all(is_ruled_out)).then(
-            || {
-                format!(
-                    "If {} fails, no other instance can be promoted, because the agent has ruled that out with its promotion \
-                     scores. Don't override these scores. Check the replication, and the logs of the service and its agent on {}.",
-                    names(&primaries),
-                    names(&others)
-                )
-            },
-        )
+        vec![Passage { kind: PassageKind::Sentence, text: self.sentence(), items }]
     }
 
     /// The main cause in one sentence or two.

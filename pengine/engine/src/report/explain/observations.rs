@@ -91,6 +91,14 @@ impl Observation {
                     meaning(reading),
                 )
             }
+            Self::UnfitReplicas { resource, nodes, alone } => {
+                let text = format!(
+                    "{resource} can't take over on {}, because its agent gives it no promotion score there, or a negative one.",
+                    names_text(nodes)
+                );
+                let danger = alone.as_ref().map(|node| format!("If {node} fails, no other instance can be promoted."));
+                (text, Vec::new(), danger.map(|text| Passage::new(PassageKind::Sequel, text)))
+            }
             Self::KnownFailure { resource, reading } => {
                 (format!("About the failure of {resource}: {}.", uncapitalized(reading.meaning)), Vec::new(), None)
             }
@@ -153,6 +161,10 @@ impl Observation {
             ],
             Self::NeverJoined { node, twin: None } => vec![format!("start the cluster on {node}, or if it is a leftover: {}", remove_node(tool, node))],
             Self::AgentState { reading, .. } => reading.iter().map(|reading| reading.remedy.to_owned()).collect(),
+            Self::UnfitReplicas { nodes, .. } => vec![format!(
+                "check the replication, and the logs of the service and its agent on {}. Don't override the promotion scores",
+                names_text(nodes)
+            )],
             Self::KnownFailure { reading, .. } => vec![reading.remedy.to_owned()],
             Self::MigrationAtShutdown { node, .. } => vec![
                 format!("put {node} into standby before you reboot it, and wait until its guests have moved"),
@@ -214,6 +226,7 @@ impl serde::Serialize for Observation {
             Self::NeverJoined { .. } => "never_joined",
             Self::FailedDevices { .. } => "failed_devices",
             Self::AgentState { .. } => "agent_state",
+            Self::UnfitReplicas { .. } => "unfit_replicas",
             Self::KnownFailure { .. } => "known_failure",
             Self::MigrationAtShutdown { .. } => "migration_at_shutdown",
             Self::Fencers { .. } => "fencers",

@@ -9,6 +9,7 @@ use crate::analysis::careful::{AvoidableLoss, Policy, is_of_pengined};
 use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
+use crate::analysis::redundancy::{Fitness, Redundancy};
 use crate::cib::{ConfiguredResource, ElementRef, NoQuorumPolicy};
 use crate::model::{Cluster, NodeId, ResourceId, Role};
 use crate::read::history::matching::base_name;
@@ -38,6 +39,8 @@ pub(crate) enum Observation {
     FailedDevices { node: String, devices: Vec<String> },
     /// The attributes in which an agent keeps its state, by node. With a reading, it holds back an instance on purpose.
     AgentState { nodes: Vec<(String, Vec<(String, String)>)>, reading: Option<&'static Reading> },
+    /// The replicas on these nodes can't take over. `alone` is the node of the primary, if no other replica can either.
+    UnfitReplicas { resource: String, nodes: Vec<String>, alone: Option<String> },
     /// What the failure of a resource usually means.
     KnownFailure { resource: String, reading: &'static Reading },
     /// A live migration has failed while its source was shutting down.
@@ -76,6 +79,7 @@ impl ExplainContext<'_, '_> {
         }
         let tops: BTreeSet<ResourceId> = concerned.into_iter().map(|at| cluster.top_of(at)).collect();
         found.extend(tops.into_iter().filter_map(|top| self.agent_state(top)));
+        found.extend(self.unfit_replicas(resource));
         let down = Vec::from_iter(
             cluster.leaves(resource).into_iter().filter(|&leaf| cluster[leaf].assigned.is_none()).map(|leaf| &cluster[leaf].id),
         );
@@ -189,6 +193,19 @@ impl ExplainContext<'_, '_> {
             })
         };
         pending.filter_map(observation).collect()
+    }
+
+    fn unfit_replicas(&self, resource: ResourceId) -> Option<Observation> {
+        let cluster = &self.run.cluster;
+        let leaves = cluster.leaves(cluster.top_of(resource));
+        if !leaves.iter().any(|&leaf| cluster[leaf].role == Role::Promoted && cluster[leaf].next_role == Role::Promoted) {
+            return None;
+        }
+        let is_own = |redundancy: &Redundancy| leaves.iter().any(|&leaf| cluster[leaf].xml_id == redundancy.resource);
+        let redundancy = Redundancy::all(self.run).into_iter().find(is_own)?;
+        let nodes = Vec::from_iter(&redundancy.those(Fitness::Unfit) | &redundancy.those(Fitness::CatchingUp));
+        let alone = redundancy.those(Fitness::Primary).pop_first().filter(|_| redundancy.is_lost());
+        (!nodes.is_empty()).then_some(Observation::UnfitReplicas { resource: redundancy.resource, nodes, alone })
     }
 
     fn agent_state(&self, top: ResourceId) -> Option<Observation> {
