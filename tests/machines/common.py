@@ -9,6 +9,11 @@ from pathlib import Path
 CHECKOUT = Path(__file__).resolve().parent.parent.parent
 # This program prints the address of the Debian mirror that the host uses.
 MIRROR = CHECKOUT / "tests/machines/mirror"
+# These commands forbid root's login, and add a user with sudo.
+OPERATOR = """apt-get install --yes --no-install-recommends sudo >/dev/null
+useradd --create-home --password '*' ops; install -D --owner ops /shared/key.pub /home/ops/.ssh/authorized_keys
+echo 'ops ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/ops; echo User ops >>/root/.ssh/config
+echo PermitRootLogin no >/etc/ssh/sshd_config.d/site.conf; systemctl restart ssh; rm /root/.ssh/authorized_keys"""
 
 
 class Failure(Exception):

@@ -10,9 +10,9 @@ ALL = ["alice", "bob", "carol"]
 ADDRESS = "192.0.2.100"
 LOCAL = "cd /; runuser -u postgres -- psql -XqAt"
 PSQL = f"psql -XqAt 'host={ADDRESS} user=shop password=shop dbname=postgres {TIMEOUTS}'"
-CLIENT = f"""while sleep 0.5; do
+CLIENT = """while sleep 0.5; do
   while sleep 0.1; do echo 'insert into rows values (gen_random_uuid()) returning id;'; done |
-    {PSQL} -v ON_ERROR_STOP=1 >>/shared/acknowledged
+    {psql} -v ON_ERROR_STOP=1 >>/shared/acknowledged
 done"""
 TABLE = "create role shop login password 'shop'; create table public.rows (id uuid); grant all on rows to shop"
 SCORE = "/var/lib/pengine/tools/crm_attribute --name master-db --lifetime forever --query --quiet --default 0"
@@ -20,9 +20,15 @@ PASSWORD = r"""<<<"it's a:\secret" """
 ALL_ONLINE = "pengine crm_mon -1 | grep 'Online: . alice bob carol'"
 
 
-def follow_the_guide(site: Site, fence_agent: str, options: str = "") -> None:
+def boot(site: Site, preparation: str = "true") -> None:
     site.boot(*ALL)
     site.boot("client", packages=None)
+    for name in ALL:
+        site.run(name, preparation)
+
+
+def follow_the_guide(site: Site, fence_agent: str, options: str = "", preparation: str = "true") -> None:
+    boot(site, preparation)
     nodes = " ".join(f"{name}=192.0.2.{number}" for number, name in enumerate(ALL, 1))
     site.run("alice", f"pengine cluster init --name web {nodes}")
     site.run("alice", "pengine cluster propagate")
@@ -44,9 +50,16 @@ def follow_the_guide(site: Site, fence_agent: str, options: str = "") -> None:
     found = site.attempt("alice", "pengine cluster doctor").stdout
     site.expect("wait_for_all" in found, f"the doctor doesn't miss wait_for_all: {found}")
     site.run("alice", f"{quorum}pengine cluster doctor")
+    start_client(site, "alice")
 
-    site.run("alice", f'{LOCAL} -c "{TABLE}"')
-    site.write("client", CLIENT)
+
+def start_client(site: Site, leader: str, psql: str = PSQL) -> None:
+    site.run(leader, f'{LOCAL} -c "{TABLE}"')
+    site.write("client", CLIENT.format(psql=psql))
+    resume_client(site)
+
+
+def resume_client(site: Site) -> None:
     site.run("client", "touch /shared/acknowledged; systemd-run --property IgnoreSIGPIPE=no bash /shared/client")
     wait_for_writes(site, "at first")
 
@@ -63,10 +76,14 @@ def primary(site: Site) -> str:
     return find()[0]
 
 
-def wait_for_redundancy(site: Site) -> None:
-    leader = primary(site)
+def wait_for_replication(site: Site, leader: str) -> None:
     streaming = "select count(*) from pg_stat_replication where state = 'streaming' and sync_state = 'quorum'"
     site.wait_for(leader, f'{LOCAL} -c "{streaming}" | grep -x 2')
+
+
+def wait_for_redundancy(site: Site) -> None:
+    leader = primary(site)
+    wait_for_replication(site, leader)
     site.wait_for(leader, " && ".join(f"[ $({SCORE} --node {name}) -gt 1 ]" for name in ALL))
     site.wait_for(leader, "pengine status | grep ^Idle")
 
@@ -80,10 +97,10 @@ def wait_for_writes(site: Site, when: str) -> None:
     site.wait(lambda: len(acknowledged(site)) > before + 10, f"the client can't write {when}")
 
 
-def expect_all_rows(site: Site, when: str) -> None:
+def expect_all_rows(site: Site, when: str, psql: str = PSQL) -> None:
     wait_for_writes(site, when)
     promised = set(acknowledged(site))
-    lost = promised - set(site.attempt("client", f"{PSQL} -c 'select id from rows'").stdout.split())
+    lost = promised - set(site.attempt("client", f"{psql} -c 'select id from rows'").stdout.split())
     site.expect(not lost, f"{len(lost)} of {len(promised)} acknowledged rows are lost {when}")
     print(f"all {len(promised)} acknowledged rows are there {when}", flush=True)
 

@@ -17,6 +17,8 @@ def empty_replica(site):
     site.wait_for("alice", "pengine status | grep 'another database than the primary'")
     site.wait_for("alice", f"{METRICS} | grep 'candidates.*db.* 1$'")
     site.run("alice", f"{METRICS} | grep 'redundancy_lost.*db.* 1$'; pengine status --nagios | grep WARNING")
+    site.wait_for("alice", "pengine audit --live | head -3 | grep 'take over on bob'")
+    site.run("alice", "pengine explain db --live | grep 'check the replication'")
     for words, reason in [("", "can't take over"), ("--force", "no working replica while carol is away")]:
         said = site.attempt("alice", f"pengine cluster roll {words} --node carol -- true")
         site.expect(said.returncode == 1 and reason in said.stdout, said.stdout)

@@ -1,12 +1,8 @@
 """With root's login forbidden, a cluster is built, patched, stopped, and restored onto blank machines."""
 
-from common import guide_blocks
+from common import OPERATOR, guide_blocks
 
 BOTH = ["alice", "bob"]
-OPERATOR = """apt-get install --yes --no-install-recommends sudo >/dev/null
-useradd --create-home --password '*' ops; install -D --owner ops /shared/key.pub /home/ops/.ssh/authorized_keys
-echo 'ops ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/ops; echo User ops >>/root/.ssh/config
-echo PermitRootLogin no >/etc/ssh/sshd_config.d/site.conf; systemctl restart ssh; rm /root/.ssh/authorized_keys"""
 CONFIG = """
 primitive power stonith:fence_note params pcmk_host_list=alice,bob
 primitive address ocf:heartbeat:IPaddr2 params ip=192.0.2.9 cidr_netmask=24 op monitor interval=5s
