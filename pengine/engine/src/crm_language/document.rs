@@ -19,7 +19,8 @@ pub fn is_language(text: &str) -> bool {
     let commands = words::commands(text);
     let mut first_words =
         commands.iter().filter(|command| !command.text.starts_with('#')).map(|command| command.text.split(words::BLANKS).next());
-    let is_command = |word: &str| word.eq_ignore_ascii_case("xml") || CommandKind::of_word(word).is_some();
+    let is_command =
+        |word: &str| word.eq_ignore_ascii_case("xml") || word == super::modgroup::WORD || CommandKind::of_word(word).is_some();
     // The first command may be misspelled.
     let is_meant = |word: &str| is_command(word) || nearest(word, CommandKind::words()).is_some();
     first_words.next().flatten().is_some_and(is_meant)

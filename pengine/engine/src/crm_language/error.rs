@@ -295,6 +295,16 @@ pub enum Problem {
     MonitorOnce,
     #[error("'{name}' is a meta-attribute; write 'meta {name}=...'")]
     MetaAmongParameters { name: String },
+    #[error("write 'modgroup GROUP add ID [after|before ID]' or 'modgroup GROUP remove ID'")]
+    ModgroupSyntax,
+    #[error("there is no group '{id}'")]
+    UnknownGroup { id: String },
+    #[error("'{id}' is not a member of {group}")]
+    NoMember { id: String, group: String },
+    #[error("there is no primitive '{id}' outside of groups and clones")]
+    NoFreePrimitive { id: String },
+    #[error("{id} is the last member of {group}; 'delete {group}' removes the group and keeps this resource")]
+    LastMember { id: String, group: String },
 }
 
 fn explain_container(container: &str) -> &'static str {
@@ -314,7 +324,9 @@ impl Problem {
             Self::Duplicate { .. } | Self::DuplicateMember { .. } | Self::Exists { .. } => ErrorKind::Duplicate,
             Self::UnknownResource { .. } | Self::UnknownTemplate { .. } | Self::UnknownReference { .. } => ErrorKind::Reference,
             Self::InOtherContainer { .. } | Self::NotContainable { .. } | Self::DuplicateOperation { .. } => ErrorKind::Conflict,
+            Self::UnknownGroup { .. } | Self::NoMember { .. } | Self::NoFreePrimitive { .. } => ErrorKind::Reference,
             Self::IdInUse { .. }
+            | Self::LastMember { .. }
             | Self::Unstorable { .. }
             | Self::UnusableName { .. }
             | Self::UnknownAttribute { .. }

@@ -24,11 +24,13 @@ pub mod draft;
 mod edit;
 mod error;
 mod load;
+mod modgroup;
 #[doc(hidden)]
 pub mod pasted;
 mod prompts;
 mod read;
 mod scores;
+mod script;
 mod shortcuts;
 #[cfg(test)]
 mod tests;
@@ -43,6 +45,8 @@ pub use document::{is_language, parse, put_nodes_online};
 pub use edit::{EditError, element, remove, rename, set_value, value};
 pub use error::{Choice, ErrorKind, Expected, LanguageError, Problem};
 pub use load::{LoadMode, LoadOptions, load};
+#[doc(hidden)]
+pub use modgroup::{GroupChange, modgroup};
 pub use words::quote_word;
 #[doc(hidden)]
 pub use write::write_hiding;

@@ -10,6 +10,8 @@ pub(super) enum Origin {
     File,
     Crmsh,
     Shell,
+    /// One whose variables the shell expands.
+    HereDocument,
 }
 
 impl Origin {
@@ -20,11 +22,12 @@ impl Origin {
 
     /// Whether a shell would have changed the command at this letter, so that crmsh would have got another one.
     pub fn interprets(self, letter: char, quote: Option<char>, begins_word: bool) -> bool {
-        self == Self::Shell
-            && match quote {
-                None => matches!(letter, ';' | '&' | '|' | '<' | '>' | '$' | '`') || letter == '#' && begins_word,
-                Some(mark) => mark == '"' && matches!(letter, '$' | '`'),
-            }
+        self == Self::HereDocument && matches!(letter, '$' | '`')
+            || self == Self::Shell
+                && match quote {
+                    None => matches!(letter, ';' | '&' | '|' | '<' | '>' | '$' | '`') || letter == '#' && begins_word,
+                    Some(mark) => mark == '"' && matches!(letter, '$' | '`'),
+                }
     }
 }
 
@@ -35,7 +38,7 @@ pub(super) fn bare_command(line: &str) -> (&str, Origin) {
     if SHELL_WORDS.contains(&line.trim()) {
         return ("", Origin::File);
     }
-    let command = behind("crm", behind("sudo", typed).unwrap_or(typed)).and_then(behind_configure);
+    let command = behind_call(typed).and_then(behind_configure);
     let (command, origin) = match command {
         Some(command) => (command, Origin::Shell),
         None if typed.is_empty() || line.starts_with("crm(") => (typed, Origin::Crmsh),
@@ -44,8 +47,18 @@ pub(super) fn bare_command(line: &str) -> (&str, Origin) {
     (if behind("show", command).is_some() || SHELL_WORDS.contains(&command.trim()) { "" } else { command }, origin)
 }
 
+/// Returns the arguments of a call of crmsh, without the options that don't change what a command means.
+pub(super) fn behind_call(text: &str) -> Option<&str> {
+    let mut rest = behind("crm", behind("sudo", text).unwrap_or(text))?;
+    while let Some(shorter) = ["-F", "--force", "-w", "--wait", "-Fw", "-wF"].into_iter().find_map(|option| behind(option, rest))
+    {
+        rest = shorter;
+    }
+    Some(rest)
+}
+
 /// crmsh takes any beginning of `configure` that no other level has.
-fn behind_configure(text: &str) -> Option<&str> {
+pub(super) fn behind_configure(text: &str) -> Option<&str> {
     ["configure", "configur", "configu", "config", "confi", "conf"].into_iter().find_map(|word| behind(word, text))
 }
 

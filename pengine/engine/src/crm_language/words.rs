@@ -3,7 +3,8 @@
 use std::ops::Range;
 
 use super::error::{Failure, Problem};
-use super::prompts::{Origin, bare_command};
+use super::prompts::Origin;
+use super::script::Script;
 
 /// What separates words. Text from web pages has non-breaking spaces.
 pub(super) const BLANKS: [char; 3] = [' ', '\t', '\u{a0}'];
@@ -28,10 +29,11 @@ pub(super) struct CommandText {
 /// Finds the commands of a text, also comments.
 pub(super) fn commands(text: &str) -> Vec<CommandText> {
     let (mut commands, mut open, mut start) = (Vec::new(), None, 0);
+    let mut script = Script::default();
     for line in text.split('\n') {
         let (content, origin) = match &open {
             Some(CommandText { origin, .. }) => (origin.bare_continuation(line.trim()), *origin),
-            None => bare_command(line.trim()),
+            None => script.command(line.trim()),
         };
         let offset = start + line.trim_end().len() - content.len();
         start += line.len() + 1;

@@ -14,6 +14,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use super::command::CommandKind;
 use super::dialect::Dialect;
 use super::error::{ErrorKind, Failure, LanguageError, LineIndex, Problem};
+use super::modgroup;
 use super::read::{Command, Language, read_command};
 use super::words::commands;
 use crate::cib::edit::{OPTIONS_SET, is_resource};
@@ -77,7 +78,8 @@ pub fn load(cib: &mut EditableCib, text: &str, options: &LoadOptions<'_>) -> Res
     let (mut found, mut errors, mut warnings) = (Vec::new(), Vec::new(), Vec::new());
     let mut comments: Vec<String> = Vec::new();
     let language = Language { dialect, provider: options.provider };
-    for command in commands(text) {
+    let (group_changes, definitions): (Vec<_>, Vec<_>) = commands(text).into_iter().partition(modgroup::is_modgroup);
+    for command in definitions {
         let start = command.span().start;
         if command.text.starts_with('#') {
             match comment(command.text.trim_end(), dialect) {
@@ -101,6 +103,13 @@ pub fn load(cib: &mut EditableCib, text: &str, options: &LoadOptions<'_>) -> Res
         loader.load(&found, &lines);
         errors = loader.errors;
         warnings.extend(loader.warnings);
+        for command in &group_changes {
+            if errors.is_empty()
+                && let Err(failure) = modgroup::carry_out(&mut loader.cib, command)
+            {
+                errors.push((failure, command.span().start));
+            }
+        }
         if errors.is_empty() {
             *cib = loader.cib;
         }
