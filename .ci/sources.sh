@@ -37,8 +37,8 @@ step_scripts() {
     "$linters/bin/ruff" check --no-cache tests/clients tests/drills tests/machines tests/vms benches/placement
     "$linters/bin/ruff" format --no-cache --check tests/clients tests/drills tests/machines tests/vms benches/placement
     "$linters/bin/mypy" --strict --cache-dir=/dev/null tests/drills/rig tests/drills/check
-    MYPYPATH=tests/drills "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/drills/storm/{storm,judge,histories,teeth,weather}
-    "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/machines/{site_of_machines.py,database.py,stack.py,check,check-causes,check-stacks}
+    MYPYPATH=tests/drills "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/drills/storm/{storm,judge,histories,fencings,teeth,weather}
+    "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/machines/{site_of_machines.py,database.py,stack.py,check,check-causes,check-stacks,compare-patroni}
     MYPYPATH=tests/machines "$linters/bin/mypy" --strict --cache-dir=/dev/null --scripts-are-modules tests/vms/{rig,check,guest/programs/writer}
     "$linters/bin/mypy" --strict --cache-dir=/dev/null --ignore-missing-imports benches/placement
   else

@@ -1,5 +1,5 @@
 //! The layers of the code. A crate uses only crates that come before it in these lists, and so do the modules of the engine, the
-//! controller and the daemon. `ARCHITECTURE.md` has the same orders. In no crate do the modules use each other in a circle.
+//! controller and the daemon. The files `ARCHITECTURE.md` have the same orders. In no crate do the modules use each other in a circle.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;

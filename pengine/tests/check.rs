@@ -159,6 +159,8 @@ fn fixtures_have_no_unexpected_findings() {
         let accepted: &[Code] = match path.file_name().unwrap().to_str().unwrap() {
             "asymmetric-cluster" => &[Code::NoFencing, Code::NoTimeout, Code::RunsNowhere],
             "clone-no-interleave" => &[Code::NoFencing, Code::NoTimeout, Code::NoInterleave],
+            // Its set keeps a server with a file system, and no order follows.
+            "set-colocation" => &[Code::NoFencing, Code::InvalidValue],
             "ignored-settings" => &[Code::NoFencing, Code::NoTimeout, Code::InvalidValue, Code::DuplicateOperation],
             _ => &[Code::NoFencing, Code::NoTimeout, Code::MutualFencing],
         };

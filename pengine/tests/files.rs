@@ -78,7 +78,7 @@ fn a_log_and_a_file_for_ansible_are_recognized() {
 
 #[test]
 fn scripts_for_crmsh_are_read() {
-    assert_says(&["check", "paste-commit.txt"], 1, &["0 errors"]);
+    assert_says(&["check", "paste-commit.txt"], 0, &["nothing found", "counts as a part"]);
     assert_says(&["check", "paste-short-command.txt"], 0, &["nothing found"]);
     let output = assert_says(&["configure", "-x", "paste-property-twice.txt", "show"], 0, &["maintenance-mode=false"]);
     assert!(!output.contains("maintenance-mode=true"), "{output}");
@@ -140,4 +140,46 @@ fn a_script_a_wrapped_line_and_a_log_get_advice() {
     assert_says(&["check", "paste-wrapped.txt"], 2, &["end that one with a backslash"]);
     assert_says(&["check", "paste-log-with-input.txt"], 2, &["this is a log", "pe-warn-0.bz2"]);
     assert_says(&["history", "paste-log-with-input.txt"], 65, &["this is a log", "pe-warn-0.bz2"]);
+}
+
+#[test]
+fn a_guessed_attribute_makes_no_verdict() {
+    assert_says(&["audit", "attribute-of-unknown-agent.crm"], 0, &["can't tell the real ones: lustred=1"]);
+    assert_says(&["explain", "target", "attribute-of-unknown-agent.crm"], 0, &["target is started"]);
+    assert_says(&["audit", "attribute-of-unknown-agent.crm", "--attribute", "lustred=0"], 1, &["target is not running"]);
+    assert_says(&["audit", "hana-read-address.crm"], 0, &["PASSED"]);
+}
+
+#[test]
+fn an_audit_says_how_to_accept_a_resource_of_one_node() {
+    assert_says(&["audit", "audit-helper-of-one-node.crm"], 1, &["--accept-loss link-elm,link-oak"]);
+}
+
+#[test]
+fn what_tools_and_vendors_write_is_no_finding() {
+    for file in ["fence-monitor-timeout.crm", "hana-read-address.crm", "here-document.sh"] {
+        assert_says(&["check", file], 0, &["nothing found"]);
+    }
+    assert_says(&["check", "address-beside-standby.crm"], 1, &["vip may be on a replica"]);
+}
+
+#[test]
+fn scripts_are_read_as_guides_print_them() {
+    let commands = "rsc_defaults priority=1\nrsc_defaults migration-threshold=3\nprimitive a Dummy\ngroup g a";
+    let directory = tempfile::tempdir().unwrap();
+    let file = directory.path().join("guide.sh").display().to_string();
+    let show = |text: String, status, parts: &[&str]| {
+        std::fs::write(&file, text + "\nsudo crm -F configure primitive b Dummy\ncrm configure modgroup g add b before a\n")
+            .unwrap();
+        assert_says(&["configure", "-x", &file, "show"], status, parts);
+    };
+    for (opening, end) in [
+        ("#!/bin/sh\nset -e\ncrm configure <<END", "commit\nEND"),
+        ("$ sudo crm -F << 'EOF'\nconfigure", "EOF"),
+        ("cat <<-EOF | crm configure load update -", "\tEOF"),
+        ("cat >new.txt <<EOF", "EOF\ncrm configure load update new.txt"),
+    ] {
+        show(format!("{opening}\n{commands}\n{end}"), 0, &["group g b a", "priority=1", "migration-threshold=3"]);
+    }
+    show(format!("crm configure <<END\n{commands}\nprimitive c Dummy params fake=$NAME\nEND"), 65, &["shell"]);
 }

@@ -181,7 +181,7 @@ fn texts_of_other_tools_get_advice() {
 fn a_block_of_markdown_is_read_and_keeps_its_line_numbers() {
     let folder = tempfile::tempdir().unwrap();
     let xml = "<?xml version=\"1.0\"?>\n<configuration><resources><primitive id=\"vip\" class=\"systemd\" type=\"x\"/></resources></configuration>";
-    for (name, text) in [("crm", "primitive vip systemd:x"), ("xml", xml), ("bad", "node a\nprimtive vip systemd:x")] {
+    for (name, text) in [("crm", "node a\nprimitive vip systemd:x"), ("xml", xml), ("bad", "node a\nprimtive vip systemd:x")] {
         std::fs::write(folder.path().join(name), format!("\n```{name}\r\n{text}\n```\n")).unwrap();
     }
     for name in ["crm", "xml"] {

@@ -109,15 +109,18 @@ fn table<'a>(title: &str, settings: impl IntoIterator<Item = &'a KnownOption>) -
         };
         let old_name = setting.old_name.map_or_else(String::new, |old| format!(", or `{old}`"));
         let default = if setting.default.is_empty() { String::new() } else { format!("`{}`", setting.default) };
-        let unheeded = UNHEEDED_OPTIONS.iter().find(|unheeded| unheeded.name == setting.name);
-        let remark =
-            unheeded.map_or_else(String::new, |unheeded| format!(" `pengined` ignores this option: {}.", unheeded.instead));
-        format!("| `{}`{old_name} | {values} | {default} | {}.{remark} |\n", setting.name, setting.description)
+        format!("| `{}`{old_name} | {values} | {default} | {}. |\n", setting.name, setting.description)
     };
-    format!(
-        "\n## {title}\n\n| Name | Values | Default | Meaning |\n|---|---|---|---|\n{}",
-        settings.into_iter().map(row).collect::<String>()
-    )
+    let (mut rows, mut ignored) = (String::new(), std::collections::BTreeMap::<_, Vec<_>>::new());
+    for setting in settings {
+        match UNHEEDED_OPTIONS.iter().find(|unheeded| unheeded.name == setting.name) {
+            Some(unheeded) => ignored.entry(unheeded.instead).or_default().push(setting.name),
+            None => rows += &row(setting),
+        }
+    }
+    rows += if ignored.is_empty() { "" } else { "\n`pengined` ignores these options of Pacemaker:\n\n" };
+    rows.extend(ignored.iter().map(|(instead, names)| format!("* `{}`: {instead}.\n", names.join("`, `"))));
+    format!("\n## {title}\n\n| Name | Values | Default | Meaning |\n|---|---|---|---|\n{rows}")
 }
 
 fn compare(page: &str, text: &str) {

@@ -155,3 +155,26 @@ fn no_answer_starts_a_service_again_after_a_failed_stop() {
     let answer = answer_for(resources, &events, &["The stop of files failed on a"]);
     assert!(!answer.contains("on-fail restart"), "{answer}");
 }
+
+#[test]
+fn an_unseen_node_may_be_down_or_unreachable() {
+    for name in ["vip", "elm"] {
+        let parts = ["if corosync runs on elm", "real addresses into corosync.conf", "otherwise start the cluster on elm"];
+        assert_answer("each-node-alone", &["explain", name], 0, &parts);
+    }
+}
+
+#[test]
+fn parameters_that_work_on_another_node_are_not_blamed() {
+    let parts = ["although it works on oak", "before raid was started on elm", "update the agent", "cleanup volumes elm"];
+    let text = assert_says(&["explain", "storage-clone", "../questions/probe-before-raid.xml"], 0, &parts);
+    assert!(!text.contains("every node") && !text.contains("correct them"), "{text}");
+}
+
+#[test]
+fn a_loop_is_named_with_its_ways_out() {
+    let parts = ["is in a loop", "node attribute b-is-up", "constraint delete a-only-beside-b", "constraint delete net-a-then-b"];
+    assert_answer("failover-goes-in-circles", &["explain", "stack-b"], 0, &parts);
+    assert_answer("failover-goes-in-circles", &["audit"], 1, &parts);
+    assert_says(&["history", "../questions/failover-goes-in-circles"], 0, &["This is a loop"]);
+}

@@ -75,7 +75,7 @@ fn the_summary_says_whether_everything_is_well() {
         let banner = format!("<div class=\"banner {class}\"><div><p class=\"headline\">{headline}</p>");
         assert!(page(name).contains(&banner), "{name}: {headline}");
     }
-    assert!(page("fencing-serial").contains("The configuration has 4 likely mistakes."));
+    assert!(page("fencing-serial").contains("The configuration has 1 likely mistake."));
 }
 
 /// Makes the page of a configuration in the language of `crm configure`.

@@ -35,7 +35,7 @@ fn tile(node: &Column) -> Markup {
         li class=(node.condition.class()) {
             a href=(node_path(&node.name)) { (node.name) }
             @if !node.condition.is_online() { (node.condition.badge()) } @else { span.unseen { "online" } }
-            small { (counted(node.active, "resource")) @if node.is_coordinator { " · " abbr title="Designated controller" { "DC" } } }
+            small { (counted(node.active, "resource")) @if node.is_coordinator { " · " "coordinator" } }
         }
     }
 }

@@ -388,7 +388,7 @@ fn the_ipmi_recipe_switches_fencing_on_and_passes_the_check() {
             assert!(!user.page.text().await.contains("Likely mistakes"), "{}", user.page.text().await);
             user.applies("and switch fencing on").await;
             let findings = shell(user.cluster, "pengine cib query | pengine check - 2>&1 | grep '^[a-z]'");
-            assert!(findings.contains("no-timeout") && !findings.contains("fenc"), "{findings}");
+            assert!(findings.contains("standard input: ") && !findings.contains("fenc"), "{findings}");
             user.go(&["Fencing"]).await;
             user.page.has("//tr[th='alice'][starts-with(td, 'bob')][td='fence-alice']").await;
         });

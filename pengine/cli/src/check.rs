@@ -6,7 +6,7 @@ use annotate_snippets::{Annotation, AnnotationKind, Level, Renderer, Snippet};
 use clap::Args;
 use pengine::Severity;
 use pengine::agent::SourceText;
-use pengine::check::{Code, Finding, Findings, Place, check_language, check_parsed, unmonitored};
+use pengine::check::{Code, Finding, Findings, Place, check_language, check_parsed, is_part_without_fencing, unmonitored};
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::is_language;
 use pengine::report::fold_long_lines;
@@ -78,18 +78,32 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
         Some(found) => found,
         None => check_parsed(&text, &cib, now).map_err(|error| CommandError::new(status::SOFTWARE, error))?,
     };
-    found.findings.extend(typos_for_agents(&source, &text, socket).map_err(unreadable)?);
+    let (mistakes, mut notes) = compare_with_agents(&source, &text, socket).map_err(unreadable)?;
+    found.findings.extend(mistakes);
+    if is_language(&text) && is_part_without_fencing(&cib, now) {
+        found.findings.retain(|finding| finding.code != Code::NoFencing);
+        notes.insert(
+            0,
+            "this text has neither nodes nor a fence device, so it counts as a part of a configuration. The whole needs fencing"
+                .to_owned(),
+        );
+    }
+    let most = if args.all { usize::MAX } else { SHOWN_OF_A_KIND };
     found.findings.sort_by_key(|finding| finding.place.span.start);
     write(match args.output_as {
-        Format::Text => text_report(&text, &source.name(), &found, if args.all { usize::MAX } else { SHOWN_OF_A_KIND }),
+        Format::Text => text_report(&text, &source.name(), &found, most),
         Format::Json => found.to_json().map_err(|error| CommandError::new(status::SOFTWARE, error))?,
     })?;
-    note_unmonitored(&unmonitored(&cib, now), if args.all { usize::MAX } else { SHOWN_OF_A_KIND });
+    notes.iter().take(most).for_each(print_note);
+    if notes.len() > most {
+        print_note(format_args!("--all shows {} more notes", notes.len() - most));
+    }
+    note_unmonitored(&unmonitored(&cib, now), most);
     Ok(if found.findings.is_empty() { 0 } else { FOUND })
 }
 
-/// What `configure load` finds with the agents of this machine. The cluster may have other agents, so only likely typos count.
-fn typos_for_agents(source: &Source, text: &str, socket: &SocketArg) -> Result<Vec<Finding>, CommandError> {
+/// What `configure load` finds with the agents of this machine. The cluster may have other agents, so mere doubts are notes.
+fn compare_with_agents(source: &Source, text: &str, socket: &SocketArg) -> Result<(Vec<Finding>, Vec<String>), CommandError> {
     let cib = source.parse_editable(text)?;
     let catalog = if matches!(source, Source::RunningCluster { .. }) {
         pengine_host::daemon::agents(&socket.path())
@@ -99,7 +113,9 @@ fn typos_for_agents(source: &Source, text: &str, socket: &SocketArg) -> Result<V
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
     let places: BTreeMap<&str, usize> = resources.filter_map(|element| element.id().zip(element.position())).collect();
     let remarks = catalog.remarks(EditableCib::empty(cib.schema()).root(), cib.root());
-    let typos = remarks.into_iter().filter(|remark| matches!(remark.kind, RemarkKind::Mistaken | RemarkKind::Misspelt));
+    let is_live = matches!(source, Source::RunningCluster { .. });
+    let (mistakes, doubts): (Vec<_>, Vec<_>) =
+        remarks.into_iter().filter(|remark| is_live || remark.kind != RemarkKind::Absent).partition(Remark::is_mistake);
     let finding = |Remark { id, text: message, .. }| Finding {
         code: Code::InvalidValue,
         severity: Severity::Warning,
@@ -108,7 +124,7 @@ fn typos_for_agents(source: &Source, text: &str, socket: &SocketArg) -> Result<V
         id: Some(id),
         related: None,
     };
-    Ok(typos.map(finding).collect())
+    Ok((mistakes.into_iter().map(finding).collect(), doubts.into_iter().map(|doubt| doubt.text).collect()))
 }
 
 /// Names at most `most` resources without a monitor.
@@ -154,21 +170,17 @@ fn text_report(text: &str, name: &str, found: &Findings, most: usize) -> String 
     let text = &SourceText::new(text);
     let mut report = String::new();
     let mut counts: BTreeMap<Code, usize> = BTreeMap::new();
-    // The usual tools leave out timeouts, so those findings would hide all others.
-    let (timeouts, others): (Vec<&Finding>, Vec<&Finding>) =
-        found.findings.iter().partition(|finding| finding.code == Code::NoTimeout);
-    let most = |code| if code == Code::NoTimeout && most == SHOWN_OF_A_KIND { 1 } else { most };
-    for finding in others.into_iter().chain(timeouts) {
+    for finding in &found.findings {
         let count = counts.entry(finding.code).or_default();
         *count += 1;
-        if *count <= most(finding.code) {
+        if *count <= most {
             report.push_str(&render(&renderer, text, name, finding));
             report.push_str("\n\n");
         }
     }
-    for (code, count) in counts.into_iter().filter(|&(code, count)| count > most(code)) {
+    for (code, count) in counts.into_iter().filter(|&(_, count)| count > most) {
         let severity = severity_name(code.severity());
-        report.push_str(&format!("{severity}[{}]: {} more of this kind; --all shows them\n\n", code.name(), count - most(code)));
+        report.push_str(&format!("{severity}[{}]: {} more of this kind; --all shows them\n\n", code.name(), count - most));
     }
     let errors = found.findings.iter().filter(|finding| finding.severity == Severity::Error).count();
     let warnings = found.findings.len() - errors;

@@ -3,6 +3,8 @@
 use clap::Command;
 use clap::error::{ContextKind, ContextValue};
 
+pub(super) const PRACTICE: &str = "To try things without a cluster, run 'pengine console --practice'. It runs one in memory.";
+
 /// A heading, and the names of its commands.
 type Group = (&'static str, &'static [&'static str]);
 
@@ -37,6 +39,14 @@ const TIPS: &[(&str, &str)] = &[
         "defaults",
         "'pengine configure rsc_defaults NAME=VALUE' sets a default for all resources, and 'op_defaults' for all operations",
     ),
+    ("status", "'pengine status' shows the nodes, the resources and their problems"),
+    (
+        "debug-start",
+        "'pengine explain RESOURCE' shows why a start has failed, and 'crm_resource --force-start -r RESOURCE' calls the agent",
+    ),
+    ("debug-stop", "'crm_resource --force-stop -r RESOURCE' calls the agent without the cluster"),
+    ("debug-monitor", "'crm_resource --force-check -r RESOURCE' calls the agent without the cluster"),
+    ("practice", "'pengine console --practice' runs a cluster in memory"),
     ("ra", "'pengine agent list' lists the agents"),
     ("describe", "'pengine agent show AGENT' describes an agent"),
 ];

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use pengine::cib::EditableCib;
 use pengine::crm_language::{LanguageError, is_language, parse, put_nodes_online};
+use pengine::simulate::EffectiveTime;
 use pengine::{Cib, CibError};
 use pengine_host::files::ReadError;
 use pengine_host::pacemaker::{Report, SavedInput};
@@ -207,15 +208,15 @@ impl Source {
     /// The same as [`Self::read_text`], or the CIB in a support bundle. Its passwords are masked, so it is only for looking at.
     pub(super) fn read_text_or_bundle(&self) -> Result<String, CommandError> {
         match self {
-            Self::File(path) if self.is_report() => match Report::named_cib_in(path).map_err(|error| self.failure(error))? {
+            Self::File(path) if self.is_report() => match state_in(path).map_err(|error| self.failure(error))? {
                 Some((file, text)) => {
                     print_note(format!("reading {}", file.display()));
                     Ok(text)
                 }
                 None if path.is_dir() => Err(self.failure(ReadError::Folder)),
-                None => Err(self.failure(ReadError::from(io::Error::other(
-                    "this archive has no cib.xml; 'pengine history' reads its saved inputs",
-                )))),
+                None => {
+                    Err(self.failure(ReadError::from(io::Error::other("this archive has neither a cib.xml nor saved inputs"))))
+                }
             },
             _ => self.read_text(),
         }
@@ -258,4 +259,19 @@ impl Source {
         let error = error.into();
         CommandError::new(error.status(), format_args!("{}: {error}", self.name()))
     }
+}
+
+/// The CIB of a report with its path, or its newest saved input if only that has a state.
+fn state_in(report: &Path) -> Result<Option<(PathBuf, String)>, ReadError> {
+    let named = Report::named_cib_in(report)?;
+    if named.as_ref().is_some_and(|(path, text)| text.contains("<node_state") || path.ends_with("cib.xml.live")) {
+        return Ok(named);
+    }
+    // Copies don't keep the times of their files. `pengine history` names the inputs that are damaged.
+    let dated = Report::read(report)?.inputs.into_iter().filter_map(|found| {
+        let text = found.text().ok()?;
+        let time = EffectiveTime::of(&Cib::parse(text.as_str()).ok()?, None, 0).now;
+        Some(((time, found.input.number), found.input.path, text))
+    });
+    Ok(dated.max_by_key(|(age, ..)| *age).map(|(_, path, text)| (path, text)).or(named))
 }

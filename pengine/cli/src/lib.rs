@@ -87,7 +87,7 @@ impl CommandError {
 
 /// Show what a high-availability cluster would do and why, and control a running cluster
 #[derive(Debug, Parser)]
-#[command(name = "pengine", version, args_override_self = true, after_help = live::EXIT_STATUSES)]
+#[command(name = "pengine", version, args_override_self = true, after_help = format!("{}\n\n{}", help::PRACTICE, live::EXIT_STATUSES))]
 struct Cli {
     #[command(flatten)]
     socket: socket::SocketArg,

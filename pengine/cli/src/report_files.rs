@@ -7,8 +7,9 @@ use pengine_host::pacemaker::Report;
 
 use super::output::print_warning;
 
-/// How the names of logs begin in the reports of `crm_report`, `hb_report`, sos and `pengine cluster report`.
-const LOGS: [&str; 8] = ["pacemaker.log", "corosync.log", "cluster-log", "ha-log", "journal", "messages", "syslog", "daemon.log"];
+/// Parts of the names of logs in the reports of `crm_report`, `hb_report`, sos and `pengine cluster report`.
+const LOGS: [&str; 9] =
+    ["kernel.txt", "pacemaker.log", "corosync.log", "cluster-log", "ha-log", "journal", "messages", "syslog", "daemon.log"];
 
 fn name_of(path: &Path) -> &str {
     path.file_name().and_then(|name| name.to_str()).unwrap_or_default()
@@ -39,7 +40,11 @@ pub(super) fn evidence(report: &Path) -> Vec<Evidence> {
 
 pub(super) fn logs(report: &Path) -> Vec<(PathBuf, String)> {
     texts(report, "the logs", |path| {
-        LOGS.iter().any(|start| name_of(path).starts_with(start)) && !name_of(path).ends_with(".journal")
+        let name = name_of(path);
+        // People name the logs that they collect as they like. A copy of /var/log has too many of other programs.
+        let is_collected =
+            [".log", "log.txt"].iter().any(|end| name.ends_with(end)) && !path.ancestors().any(|at| at.ends_with("var/log"));
+        (is_collected || LOGS.iter().any(|part| name.contains(part))) && !name.contains(".journal")
     })
 }
 

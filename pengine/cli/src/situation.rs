@@ -1,11 +1,12 @@
 //! All that a source tells of a cluster. Here a file without a state gets one, so that no command decides that for itself.
 
+use std::cell::OnceCell;
 use std::path::PathBuf;
 
 use pengine::audit::Premises;
 use pengine::careful::Policy;
 use pengine::crm_language::{is_language, put_nodes_online};
-use pengine::explain::{Diagnosis, Tool};
+use pengine::explain::{Chain, Tool};
 use pengine::outcome::{self, Prediction};
 use pengine::search::Events;
 use pengine::{Cib, has_no_coordinator};
@@ -22,6 +23,7 @@ use super::{CommandError, answer, corosync_conf, evidence, failure_logs, report_
 pub(super) struct Situation {
     pub source: Source,
     pub cluster: outcome::Situation,
+    logs: OnceCell<Vec<(PathBuf, String)>>,
 }
 
 impl Situation {
@@ -44,7 +46,7 @@ impl Situation {
         let (settings, premises) =
             (answer::settings(&source, &mut cib, datetime), with_votes_of_report(Premises::default(), false, &source));
         if !is_assumed {
-            return Ok(Self { source, cluster: outcome::Situation::recorded(cib, settings, premises) });
+            return Ok(Self { source, cluster: outcome::Situation::recorded(cib, settings, premises), logs: OnceCell::new() });
         }
         print_note(format!(
             "{} has no live state, so this is the state that the cluster settles in if all nodes are online and healthy, and agents set \
@@ -52,7 +54,7 @@ impl Situation {
             source.name()
         ));
         let cluster = outcome::Situation::assumed(cib, settings, premises).map_err(|error| unusable(&source, error))?;
-        Ok(Self { source, cluster })
+        Ok(Self { source, cluster, logs: OnceCell::new() })
     }
 
     /// The cluster in another file. If that has no state, it is a new configuration for this one.
@@ -89,19 +91,26 @@ impl Situation {
         }
     }
 
-    /// The same for the failures of a diagnosis. If no daemon has collected any on them, it is what the logs have.
-    pub fn evidence_for(&self, diagnosis: &Diagnosis) -> Vec<Evidence> {
-        let (failures, cib) = (diagnosis.failures(), &self.cluster.cib);
+    /// The same for the failures among some causes. If no daemon has collected any on them, it is what the logs have.
+    pub fn evidence_for(&self, chains: &[Chain]) -> Vec<Evidence> {
+        let (failures, cib) = (Chain::failures(chains), &self.cluster.cib);
         let collected = if failures.is_empty() { return Vec::new() } else { self.evidence() };
-        let logs = match (&self.source, self.source.report()) {
-            _ if failures.iter().any(|&failure| evidence_on(failure, &collected).is_some()) => return collected,
-            (Source::RunningCluster { .. }, _) if Policy::of(cib) == Policy::Pacemaker => {
-                failure_logs::of_this_machine(diagnosis)
-            }
-            (_, Some(report)) => report_files::logs(report),
-            (_, None) => return collected,
-        };
-        failure_logs::evidence(diagnosis, cib, &logs)
+        if failures.iter().any(|&(failure, _)| evidence_on(failure, &collected).is_some()) {
+            collected
+        } else if self.is_live_pacemaker() {
+            failure_logs::evidence(chains, cib, &failure_logs::of_this_machine(chains, cib))
+        } else {
+            failure_logs::evidence(chains, cib, self.logs())
+        }
+    }
+
+    pub fn is_live_pacemaker(&self) -> bool {
+        matches!(self.source, Source::RunningCluster { .. }) && Policy::of(&self.cluster.cib) == Policy::Pacemaker
+    }
+
+    /// The logs of a report.
+    pub fn logs(&self) -> &[(PathBuf, String)] {
+        self.logs.get_or_init(|| self.source.report().map(report_files::logs).unwrap_or_default())
     }
 
     /// The corosync.conf of a report, with what is wrong in it.

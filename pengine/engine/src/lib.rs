@@ -75,6 +75,7 @@ pub mod simulate {
 /// The way from what is known of a cluster to what it comes to.
 #[doc(hidden)]
 pub mod outcome {
+    pub use crate::analysis::audit::loops::Loop;
     pub use crate::analysis::audit::situation::{Prediction, Situation};
     pub use crate::analysis::outcome::{Act, Effect, EffectKind, Groups, MissingVotes, Outcome, Override, State, Step};
     pub use crate::report::outcome::Tense;
@@ -106,6 +107,7 @@ pub mod history {
     // The programs of this project share the action log. It is no part of the API.
     #[doc(hidden)]
     pub use crate::report::history::{
-        ActionLog, Actions, Clues, Ending, Incident, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage,
+        ActionLog, Actions, Clues, Departure, Ending, Incident, LogEntry, LogEvent, LogLine, LoggedFencing, LoggedOperation,
+        Passage, PastChange, PastFencing,
     };
 }

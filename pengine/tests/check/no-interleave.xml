@@ -15,7 +15,7 @@
         <primitive id="lock" class="ocf" provider="pacemaker" type="Dummy"/>
       </clone>
       <clone id="volumes">
-        <primitive id="volume" class="ocf" provider="heartbeat" type="LVM-activate"/>
+        <primitive id="volume" class="ocf" provider="heartbeat" type="lvmlockd"/>
       </clone>
       <primitive id="web" class="ocf" provider="heartbeat" type="apache">
         <meta_attributes id="web-meta">

@@ -1,6 +1,7 @@
 //! `pengine explain`: why a resource is on its node, and why an action is planned or not.
 
 mod cluster;
+mod past;
 mod subject;
 
 use std::path::{Path, PathBuf};
@@ -33,6 +34,8 @@ Examples:
     pengine explain web cib.xml
   Why is the node n1 fenced?
     pengine explain n1 cib.xml
+  Why was n1 rebooted last night? That needs the running cluster, or a report with logs and saved inputs:
+    pengine explain n1 report.tar.bz2
   Why is web not on n2?
     pengine explain web cib.xml --node n2
   Why does guest not migrate, and what would make it?

@@ -5,8 +5,8 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use indicatif::ProgressBar;
-use pengine::explain::{Diagnosis, NodeDiagnosis, Tool, Unknown, diagnose, diagnose_node};
-use pengine::outcome::{Effect, EffectKind, Outcome, Prediction, Tense};
+use pengine::explain::{Diagnosis, NodeDiagnosis, Tool, Unknown, Wait, diagnose, diagnose_node};
+use pengine::outcome::{Effect, EffectKind, Loop, Outcome, Prediction, Tense};
 use pengine::record::configured_remotes;
 use pengine::report::passage::{self, Passage, PassageKind};
 use pengine::search::{Solution, WhyNot};
@@ -16,6 +16,7 @@ use pengine_controller::scenario::Question;
 use pengine_controller::verdict::evidence_for;
 use serde::Serialize;
 
+use super::past::Past;
 use crate::parallel::progress_bar;
 use crate::situation::Situation;
 use crate::{CommandError, evidence, status};
@@ -31,6 +32,8 @@ pub(super) struct Answer {
     /// The file and its mistakes, if they may be the cause.
     #[serde(skip_serializing_if = "Option::is_none")]
     corosync_flaws: Option<(PathBuf, Vec<String>)>,
+    #[serde(flatten)]
+    past: Past,
 }
 
 #[derive(Serialize)]
@@ -54,6 +57,8 @@ struct Resource {
     solutions: Vec<Solution>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     evidence: Vec<Evidence>,
+    #[serde(rename = "loop", skip_serializing_if = "Option::is_none")]
+    endless_loop: Option<Loop>,
 }
 
 impl Answer {
@@ -79,8 +84,8 @@ impl Answer {
             diagnosis => {
                 let mut diagnosis = diagnosis.map_err(not_found)?;
                 diagnosis.tool = tool;
-                let outcome = outcome_of_events.clone().map_or_else(|| situation.prediction().map(|found| found.outcome), Ok)?;
-                let mut resource = Resource::of(situation, diagnosis, outcome);
+                let prediction = after_events.clone().map_or_else(|| situation.prediction(), Ok)?;
+                let mut resource = Resource::of(situation, diagnosis, prediction);
                 if node.is_none() {
                     resource.remote_node =
                         configured_remotes(cib.root()).iter().any(|remote| remote.name == name).then(of_node).transpose()?;
@@ -96,7 +101,28 @@ impl Answer {
             Subject::Resource(resource) => resource.diagnosis.suspects_corosync(),
             Subject::Node(diagnosis) => diagnosis.suspects_corosync(),
         };
+        let past = match &subject {
+            _ if after_events.is_some() || node.is_some() => Past::default(),
+            // In the middle of an incident, the answer must not wait for the other nodes.
+            Subject::Resource(resource) if !resource.diagnosis.waits.is_empty() && !situation.source.is_report() => {
+                Past::default()
+            }
+            Subject::Node(diagnosis) => Past::of(situation, Some(&diagnosis.node), None)?,
+            Subject::Resource(resource) => {
+                let own = (name, Vec::from_iter(primitives_of(&resource.diagnosis)));
+                let awaited = resource
+                    .diagnosis
+                    .waits
+                    .iter()
+                    .find_map(|wait| if let Wait::Fencing { node, .. } = wait { Some(&**node) } else { None });
+                match resource.remote_node {
+                    Some(_) => Past::of(situation, Some(name), Some(own))?,
+                    None => Past::of(situation, awaited, Some(own))?.with_failed_fencing_only(),
+                }
+            }
+        };
         Ok(Self {
+            past,
             subject,
             outcome_of_events,
             corosync_flaws: suspects_corosync.then(|| situation.flaws_of_corosync()).flatten(),
@@ -110,22 +136,30 @@ impl Answer {
             .and_then(|(path, flaws)| Passage::list(&format!("What is wrong with {}", path.display()), flaws.clone()));
         let events =
             self.outcome_of_events.iter().map(|outcome| Passage::new(PassageKind::Sentence, outcome.to_text(Tense::Future)));
-        let own = match &self.subject {
-            Subject::Resource(resource) => resource.passages(flaws),
-            Subject::Node(diagnosis) => after_first_paragraph(diagnosis.passages(), flaws),
+        let (mut own, name, tool) = match &self.subject {
+            Subject::Resource(resource) => {
+                (resource.passages(flaws), &resource.diagnosis.explanation.resource, resource.diagnosis.tool)
+            }
+            Subject::Node(diagnosis) => (after_first_paragraph(diagnosis.passages(), flaws), &diagnosis.node, diagnosis.tool),
         };
+        // The past comes after the sentences about the present, and before the lists.
+        let lists = own.iter().position(|passage| passage.kind == PassageKind::Title).unwrap_or(own.len());
+        own.splice(lists..lists, self.past.passages(name, &own, tool));
         passage::to_text(&Vec::from_iter(events.chain(own)))
     }
 }
 
 impl Resource {
-    fn of(situation: &Situation, mut diagnosis: Diagnosis, outcome: Outcome) -> Self {
-        let all = situation.evidence_for(&diagnosis);
+    fn of(situation: &Situation, mut diagnosis: Diagnosis, prediction: Prediction) -> Self {
+        let all = situation.evidence_for(&diagnosis.chains);
         let evidence = evidence_for(&mut diagnosis, &all).into_iter().cloned().collect();
-        let parts = diagnosis.explanation.parts.iter().map(|part| &part.resource).chain([&diagnosis.explanation.resource]);
-        let primitives: BTreeSet<&str> = parts.map(|name| base_name(name)).collect();
-        let outcome = outcome.about(|name| primitives.contains(name));
-        Self { diagnosis, outcome, remote_node: None, solutions: Vec::new(), evidence }
+        let endless_loop = situation.cluster.loop_in(&prediction).map(|mut found| {
+            found.tool = diagnosis.tool;
+            found
+        });
+        let primitives = primitives_of(&diagnosis);
+        let outcome = prediction.outcome.about(|name| primitives.contains(name));
+        Self { diagnosis, outcome, remote_node: None, solutions: Vec::new(), evidence, endless_loop }
     }
 
     /// Whether the next transition, which the diagnosis explains, leaves out something of the end.
@@ -145,7 +179,11 @@ impl Resource {
         let end = self
             .ends_otherwise()
             .then(|| Passage::new(PassageKind::Sequel, format!("In the end: {}", self.outcome.to_text(Tense::Future))));
-        let findings = end.into_iter().chain(flaws).chain(self.evidence.iter().map(evidence::passage));
+        let findings = end
+            .into_iter()
+            .chain(self.endless_loop.iter().map(Loop::passage))
+            .chain(flaws)
+            .chain(self.evidence.iter().map(evidence::passage));
         let mut passages = after_first_paragraph(self.diagnosis.passages(), findings);
         passages.extend(Passage::list("What would make it run", self.solutions.iter().map(Solution::item)));
         let Some(node) = &self.remote_node else { return passages };
@@ -160,6 +198,11 @@ impl Resource {
         [of_node, vec![Passage::new(PassageKind::Sentence, "Its connection, which has the same name:".to_owned())], passages]
             .concat()
     }
+}
+
+fn primitives_of(diagnosis: &Diagnosis) -> BTreeSet<&str> {
+    let parts = diagnosis.explanation.parts.iter().map(|part| &part.resource).chain([&diagnosis.explanation.resource]);
+    parts.map(|name| base_name(name)).collect()
 }
 
 /// The first paragraph names the failure, so what was found out about it comes next.

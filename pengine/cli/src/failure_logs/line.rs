@@ -4,6 +4,9 @@ use jiff::civil::DateTime;
 use jiff::fmt::strtime::BrokenDownTime;
 use jiff::tz::Offset;
 
+/// In the files of corosync and `pengined`, these stand where others have the host.
+const SEVERITIES: [&str; 7] = ["debug", "info", "notice", "warn", "warning", "error", "crit"];
+
 /// A line of a log.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) struct Line<'t> {
@@ -28,7 +31,7 @@ fn seconds(time: DateTime, offset: Offset) -> Option<i64> {
 
 impl<'t> Line<'t> {
     /// Reads a line. Most formats have no year.
-    pub(super) fn parse(line: &'t str, year: i16) -> Option<Self> {
+    fn parse(line: &'t str, year: i16) -> Option<Self> {
         let (first, rest) = word(line);
         let (time, has_zone, rest) = if first.starts_with(|letter: char| letter.is_ascii_digit()) {
             (first.parse::<jiff::Timestamp>().ok()?.as_second(), true, rest)
@@ -45,10 +48,19 @@ impl<'t> Line<'t> {
         // Pacemaker 1 has the process before the host.
         let rest = if rest.starts_with('[') { word(rest).1 } else { rest };
         let (host, text) = match word(rest) {
-            (program, _) if program.ends_with(':') => (None, rest),
+            (program, _) if program.ends_with(':') || SEVERITIES.iter().any(|word| program.eq_ignore_ascii_case(word)) => {
+                (None, rest)
+            }
             (host, text) => (Some(host), text),
         };
         Some(Self { time, has_zone, host, text })
+    }
+
+    /// The same for a log that ends at about this time, and may have begun in the year before.
+    pub(super) fn parse_before(line: &'t str, end: i64) -> Option<Self> {
+        let latest = end.saturating_add(90 * 86_400);
+        let year = Offset::UTC.to_datetime(jiff::Timestamp::from_second(latest).ok()?).year();
+        Self::parse(line, year).filter(|line| line.time <= latest).or_else(|| Self::parse(line, year - 1))
     }
 
     /// The name of the program that has written it.

@@ -1,5 +1,6 @@
 //! Finds the lines of a failure's time in logs. That is the evidence where Pacemaker runs, which collects none.
 
+pub(super) mod fencing;
 mod line;
 
 use std::collections::BTreeMap;
@@ -10,7 +11,8 @@ use std::time::Duration;
 
 use pengine::agent::SecretNames;
 use pengine::cib::storable::plain;
-use pengine::explain::Diagnosis;
+use pengine::cib::{ConfiguredResource, ElementRef};
+use pengine::explain::Chain;
 use pengine::{Cib, Masks};
 use pengine_control::{ClueSource, Evidence};
 use pengine_controller::verdict::lines::{clues, is_alarming};
@@ -37,12 +39,17 @@ struct Failure<'f> {
     node: &'f str,
     operation: &'f str,
     span: (i64, i64),
+    /// The lines about a fence device name its agent, and not the resource.
+    fence_agent: Option<&'f str>,
 }
 
-fn failures(diagnosis: &Diagnosis) -> impl Iterator<Item = Failure<'_>> {
-    diagnosis.failures().into_iter().filter_map(|failure @ (resource, node, operation, _)| {
-        let (began, ended) = diagnosis.span_of(failure)?;
-        Some(Failure { resource, node, operation, span: (began.saturating_sub(MARGIN), ended.saturating_add(MARGIN)) })
+fn failures<'f>(chains: &'f [Chain], cib: &'f Cib) -> impl Iterator<Item = Failure<'f>> {
+    Chain::failures(chains).into_iter().map(|((resource, node, operation, _), (began, ended))| {
+        let element =
+            cib.resources().into_iter().flat_map(ElementRef::descendants).find(|element| element.id() == Some(resource));
+        let fence_agent =
+            element.map(ConfiguredResource::of).filter(|found| found.is_fence_device()).and_then(ConfiguredResource::agent);
+        Failure { resource, node, operation, span: (began.saturating_sub(MARGIN), ended.saturating_add(MARGIN)), fence_agent }
     })
 }
 
@@ -51,38 +58,54 @@ fn is_same_host(one: &str, other: &str) -> bool {
 }
 
 /// The logs of this machine, if one of the failures has happened here.
-pub(super) fn of_this_machine(diagnosis: &Diagnosis) -> Vec<(PathBuf, String)> {
-    let Some(failure) = host_name().ok().and_then(|host| failures(diagnosis).find(|failure| is_same_host(failure.node, &host)))
-    else {
-        return Vec::new();
-    };
-    let mut logs = Vec::new();
+pub(super) fn of_this_machine(chains: &[Chain], cib: &Cib) -> Vec<(PathBuf, String)> {
+    let failure = host_name().ok().and_then(|host| failures(chains, cib).find(|failure| is_same_host(failure.node, &host)));
+    failure.map(|failure| pacemaker_log().into_iter().chain(journal(failure.span)).collect()).unwrap_or_default()
+}
+
+pub(super) fn pacemaker_log() -> Option<(PathBuf, String)> {
     match Report::end_of_log(Path::new(PACEMAKER_LOG)) {
-        Ok(text) => logs.push((PathBuf::from(PACEMAKER_LOG), text)),
+        Ok(text) => return Some((PathBuf::from(PACEMAKER_LOG), text)),
         Err(error) if error.kind() == ErrorKind::NotFound => {}
         Err(error) => print_note(format_args!("{PACEMAKER_LOG} may show the cause, but can't be read: {error}")),
     }
-    if let Some(program) = find_program("journalctl") {
-        let mut command = Command::new(program);
-        command.args(["--quiet", "--no-pager", "--output=short-iso", "--lines=5000"]);
-        command.args([format!("--since=@{}", failure.span.0), format!("--until=@{}", failure.span.1.saturating_add(1))]);
-        match output_for(&mut command, &[], Duration::from_secs(10)) {
-            Ok(output) => logs.push((PathBuf::from("journal"), String::from_utf8_lossy(&output.stdout).into_owned())),
-            Err(error) => print_note(format_args!("the journal may show the cause, but can't be read: {error}")),
-        }
-    }
-    logs
+    None
 }
 
-/// The evidence that some logs have on the failures of a diagnosis, with the secrets of the CIB masked.
-pub(super) fn evidence(diagnosis: &Diagnosis, cib: &Cib, logs: &[(PathBuf, String)]) -> Vec<Evidence> {
-    let masks = Masks::of(SecretNames::default(), || [cib.clone()].into_iter());
+pub(super) fn journal((since, until): (i64, i64)) -> Option<(PathBuf, String)> {
+    let mut command = Command::new(find_program("journalctl")?);
+    command.args(["--quiet", "--no-pager", "--output=short-iso", "--lines=5000"]);
+    command.args([format!("--since=@{since}"), format!("--until=@{}", until.saturating_add(1))]);
+    let output = output_for(&mut command, &[], Duration::from_secs(10));
+    let output =
+        output.inspect_err(|error| print_note(format_args!("the journal may show the cause, but can't be read: {error}")));
+    Some((PathBuf::from("journal"), String::from_utf8_lossy(&output.ok()?.stdout).into_owned()))
+}
+
+/// The node that has written a line. Its host name may be another one, but reports name their directories after the nodes.
+fn writer_among<'n>(nodes: &[&'n str], path: &Path, line: &Line<'_>) -> Option<&'n str> {
+    let named = |name: &str| nodes.iter().copied().find(|node| is_same_host(node, name));
+    line.host.and_then(named).or_else(|| path.iter().rev().find_map(|name| named(&name.to_string_lossy())))
+}
+
+fn node_names(cib: &Cib) -> Vec<&str> {
+    let lists = ["nodes", "status"].into_iter().filter_map(|name| cib.section(name));
+    lists.flat_map(ElementRef::children).filter_map(|node| node.attr("uname")).collect()
+}
+
+fn masks_of(cib: &Cib) -> Masks {
+    Masks::of(SecretNames::default(), || [cib.clone()].into_iter())
+}
+
+/// The evidence that some logs have on the failures among some causes, with the secrets of the CIB masked.
+pub(super) fn evidence(chains: &[Chain], cib: &Cib, logs: &[(PathBuf, String)]) -> Vec<Evidence> {
+    let (masks, nodes) = (masks_of(cib), node_names(cib));
     let of_failure = |failure: Failure<'_>| {
         let mut evidence = Evidence::default();
         (evidence.node, evidence.resource, evidence.operation) =
             (failure.node.into(), failure.resource.into(), failure.operation.into());
         ((evidence.began, evidence.ended), evidence.from_logs) = (failure.span, true);
-        for (path, lines) in failure.lines_in(logs) {
+        for (path, lines) in failure.lines_in(logs, &nodes) {
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
             let mut found =
                 clues(&ClueSource::File { path: plain(&name) }, lines.iter().map(|line| masks.hide(&plain(line))).collect());
@@ -94,24 +117,24 @@ pub(super) fn evidence(diagnosis: &Diagnosis, cib: &Cib, logs: &[(PathBuf, Strin
         }
         (!evidence.clues.is_empty()).then_some(evidence)
     };
-    failures(diagnosis).filter_map(of_failure).collect()
+    failures(chains, cib).filter_map(of_failure).collect()
 }
 
 impl Failure<'_> {
     /// The lines of each log that may tell the cause.
-    fn lines_in<'l>(&self, logs: &'l [(PathBuf, String)]) -> Vec<(&'l Path, Vec<&'l str>)> {
-        let year = jiff::Timestamp::from_second(self.span.0).map_or(1970, |time| jiff::tz::Offset::UTC.to_datetime(time).year());
+    fn lines_in<'l>(&self, logs: &'l [(PathBuf, String)], nodes: &[&str]) -> Vec<(&'l Path, Vec<&'l str>)> {
         let near = |(path, text): &'l (PathBuf, String)| {
-            let is_own = |line: &Line<'_>| match line.host {
-                Some(host) => is_same_host(host, self.node),
-                None => {
-                    path == Path::new(PACEMAKER_LOG) || path.iter().any(|name| is_same_host(&name.to_string_lossy(), self.node))
-                }
+            let is_own = |line: &Line<'_>| {
+                writer_among(nodes, path, line).map_or(path == Path::new(PACEMAKER_LOG), |node| node == self.node)
             };
             let is_near = |line: &Line<'_>| line.time.abs_diff(self.span.0) <= (QUARTER * (MOST_QUARTERS + 8)).unsigned_abs();
             (
                 path.as_path(),
-                text.lines().filter_map(|line| Line::parse(line, year)).filter(is_near).filter(is_own).collect::<Vec<_>>(),
+                text.lines()
+                    .filter_map(|line| Line::parse_before(line, self.span.1))
+                    .filter(is_near)
+                    .filter(is_own)
+                    .collect::<Vec<_>>(),
             )
         };
         let logs: Vec<_> = logs.iter().map(near).collect();
@@ -151,7 +174,8 @@ impl Failure<'_> {
         match line.writer().split_once('(') {
             Some((_, resource)) => self.is_named_in(resource),
             None if CLUSTER.iter().any(|name| line.writer().starts_with(name)) => {
-                self.is_named_in(line.text) && AGENT_OUTPUT.iter().any(|mark| line.text.contains(mark))
+                let is_named = self.is_named_in(line.text) || self.fence_agent.is_some_and(|agent| line.text.contains(agent));
+                is_named && AGENT_OUTPUT.iter().any(|mark| line.text.contains(mark))
             }
             None => is_alarming(line.text),
         }

@@ -3,6 +3,7 @@
 mod actions;
 mod compare;
 mod inputs;
+mod recent;
 mod sequence;
 mod show;
 
@@ -20,7 +21,8 @@ use super::output::{print_note, print_warning};
 use super::socket::SocketArg;
 use super::{CommandError, parallel, status};
 use inputs::Required;
-use sequence::Sequence;
+pub(crate) use recent::recent_inputs;
+pub(crate) use sequence::Sequence;
 
 const EXAMPLES: &str = "\
 Examples:

@@ -17,7 +17,7 @@ use super::inputs::{self, Unusable};
 const CLOCK_DIFFERENCE: u64 = 3600;
 
 /// The inputs of a cluster, each once, the oldest first.
-pub(super) struct Sequence<'i> {
+pub(crate) struct Sequence<'i> {
     pub inputs: Vec<Named<'i>>,
     /// It has the same positions as `inputs`, and may end with the present.
     pub timeline: Timeline,
@@ -26,7 +26,7 @@ pub(super) struct Sequence<'i> {
 }
 
 /// An input with its name: `7`, or `alice/7` if several nodes have saved inputs.
-pub(super) struct Named<'i> {
+pub(crate) struct Named<'i> {
     pub name: String,
     pub time: i64,
     pub found: &'i FoundInput,
@@ -44,7 +44,7 @@ struct Recorded<'i> {
 
 impl<'i> Sequence<'i> {
     /// Reads all inputs and plans for them. `present` is the CIB of the running cluster, if they are its inputs.
-    pub(super) fn read(report: &'i Report, present: Option<Cib>, jobs: Option<u16>) -> Result<Self, CommandError> {
+    pub(crate) fn read(report: &'i Report, present: Option<Cib>, jobs: Option<u16>) -> Result<Self, CommandError> {
         let refusal = OnceLock::new();
         let positions: Vec<&FoundInput> = report.inputs.iter().collect();
         let results = parallel::map(&positions, jobs, "inputs", |&input| {
@@ -87,7 +87,7 @@ impl<'i> Sequence<'i> {
     }
 
     /// The text of the input at a position.
-    pub(super) fn text(&self, at: usize) -> Option<String> {
+    pub(crate) fn text(&self, at: usize) -> Option<String> {
         self.inputs.get(at)?.found.text().ok()
     }
 

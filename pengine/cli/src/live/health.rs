@@ -78,7 +78,7 @@ impl StatusReport {
 
     /// The same from any source. `plan` is what its cluster is going to do.
     pub(crate) fn of(situation: &Situation, plan: &Outcome) -> Result<Self, CommandError> {
-        let Situation { source, cluster } = situation;
+        let Situation { source, cluster, .. } = situation;
         if let Source::RunningCluster { socket } = source
             && is_of_pengined(&cluster.cib)
         {

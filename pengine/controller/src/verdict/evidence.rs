@@ -1,11 +1,11 @@
 //! Chooses the evidence that belongs to a diagnosis or to a verdict.
 
 use pengine::base_name;
-use pengine::explain::Diagnosis;
+use pengine::explain::{Chain, Diagnosis};
 use pengine_control::{Clue, ClueSource, Evidence, Failure};
 
 use super::failures::reason_of;
-use super::lines::{likely_cause, shape};
+use super::lines::{likely_cause, names_error, shape};
 use super::{Issue, IssueKind, Verdict};
 
 /// For how many failures evidence is shown.
@@ -14,13 +14,28 @@ const MOST: usize = 2;
 /// The evidence on the failures that a diagnosis names, the newest first. `all` has the oldest first.
 /// The advice of the diagnosis is adapted to it.
 pub fn evidence_for<'e>(diagnosis: &mut Diagnosis, all: &'e [Evidence]) -> Vec<&'e Evidence> {
-    let chosen = evidence_on_some(diagnosis.failures(), all);
-    for evidence in chosen.iter().filter(|evidence| evidence.clues.iter().any(|clue| clue.source == ClueSource::Absence)) {
-        diagnosis.note_wait_in_vain(&evidence.resource, &evidence.operation);
-    }
-    chosen.iter().filter(|evidence| evidence.clues.len() > 1).for_each(|evidence| diagnosis.note_evidence(&evidence.resource));
+    let chosen = evidence_for_causes(&mut diagnosis.chains, all);
+    let is_telling =
+        |evidence: &&&Evidence| evidence.clues.len() > 1 || evidence.from_logs && likely_cause(&evidence.clues).is_some();
+    chosen.iter().filter(is_telling).for_each(|evidence| diagnosis.note_evidence(&evidence.resource));
     if chosen.is_empty() {
         diagnosis.note_lack_of_evidence();
+    }
+    chosen
+}
+
+/// The same for the causes of anything.
+pub fn evidence_for_causes<'e>(chains: &mut [Chain], all: &'e [Evidence]) -> Vec<&'e Evidence> {
+    let chosen = evidence_on_some(Chain::failures(chains).into_iter().map(|(failure, _)| failure), all);
+    // Evidence stands for its repetitions on other nodes, unless they have their own.
+    for chain in chains {
+        let Some(&((resource, node, operation, _), _)) = Chain::failures(std::slice::from_ref(chain)).first() else { continue };
+        let alike = chosen.iter().filter(|evidence| evidence.resource == resource && evidence.operation == operation);
+        let Some(Evidence { resource, operation, clues, .. }) = alike.max_by_key(|evidence| evidence.node == node) else {
+            continue;
+        };
+        let errors = Vec::from_iter(clues.iter().map(|clue| clue.text.as_str()).filter(|line| names_error(line)));
+        chain.weigh_evidence((resource, operation), &errors, clues.iter().any(|clue| clue.source == ClueSource::Absence));
     }
     chosen
 }

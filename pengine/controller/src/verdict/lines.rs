@@ -10,7 +10,11 @@ const LONGEST: usize = 300;
 const RECENT: usize = 256;
 
 /// Words that name what is wrong.
-const CAUSES: [&str; 30] = [
+const CAUSES: [&str; 34] = [
+    "no module",
+    "not known",
+    "name resolution",
+    "verify failed",
     "denied",
     "refused",
     "no such",
@@ -61,6 +65,11 @@ fn weight(line: &str) -> u8 {
 #[must_use]
 pub fn is_alarming(line: &str) -> bool {
     weight(line) > 0
+}
+
+/// Whether a line names something else that is wrong than the timeout itself.
+pub(super) fn names_error(line: &str) -> bool {
+    weight(line) > 1 && !line.to_lowercase().contains("timed out")
 }
 
 /// The weightiest distinct lines, in their order. They must be cleaned and masked already. A cause comes before its effects, so the first

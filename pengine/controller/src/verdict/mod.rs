@@ -26,7 +26,7 @@ use pengine::outcome::MissingVotes;
 use pengine::wanted::{Hindrance, Shortfall, Wanted};
 use serde::{Deserialize, Serialize};
 
-pub use evidence::{evidence_for, evidence_on, evidence_on_some};
+pub use evidence::{evidence_for, evidence_for_causes, evidence_on, evidence_on_some};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub(crate) use of_cib::Reading;

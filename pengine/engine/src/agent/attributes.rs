@@ -109,7 +109,10 @@ impl AgentAttribute {
             "SAPHana" | "SAPHanaController" => {
                 let name = |what: &str| format!("hana_{}_{what}", or("SID", "").to_ascii_lowercase());
                 let state = Self::by_role(name("clone_state"), "DEMOTED", "PROMOTED", becomes("UNDEFINED"));
-                let (secondary, primary) = ("4:S:master1:master:worker:master", "4:P:master1:master:worker:master");
+                let (secondary, primary) = match agent {
+                    "SAPHana" => ("4:S:master1:master:worker:master", "4:P:master1:master:worker:master"),
+                    _ => ("master1:master:worker:master", "master1:master:worker:master"),
+                };
                 vec![
                     Self { is_measured: false, ..state },
                     Self::by_role(name("sync_state"), "SOK", "PRIM", AfterStop::Stays),

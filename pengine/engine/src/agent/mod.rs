@@ -8,6 +8,7 @@ mod attributes;
 #[cfg(feature = "check")]
 mod check;
 mod connection;
+mod errors;
 mod failures;
 mod metadata;
 mod model;
@@ -25,6 +26,7 @@ pub use attributes::AgentAttribute;
 pub use check::{AgentFinding, check};
 #[doc(hidden)]
 pub use connection::is_connection_agent;
+pub(crate) use errors::error_reading;
 #[cfg(feature = "configure")]
 pub(crate) use failures::slowness_reading;
 pub(crate) use failures::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount};

@@ -65,6 +65,7 @@ pub use option_table::{Accepts, KnownOption, OTHER_OPTIONS, SCHEDULER_OPTIONS, o
 pub use options::{HealthStrategy, NoQuorumPolicy, Options, PlacementStrategy};
 #[cfg(feature = "configure")]
 pub(crate) use rules::date_passes;
+pub(crate) use rules::passes_with;
 #[doc(hidden)]
 pub use rules::{expand_submatches, rule_passes};
 #[doc(hidden)]

@@ -16,7 +16,7 @@ pub const META_ATTRIBUTES: &[KnownOption] = &[
     option("is-managed", "true", Boolean, "Let the cluster start and stop the resource"),
     option("maintenance", "false", Boolean, "Don't manage the resource, and pause its monitors"),
     option("priority", "0", Integer, "Resources with a higher number get a node first"),
-    option("critical", "true", Boolean, "Let the resource move what it is colocated with"),
+    option("critical", "true", Boolean, "If this resource must leave a node, the resource that it follows moves too"),
     option("resource-stickiness", "", Integer, "The score for staying on the present node"),
     option("requires", "", Word(REQUIREMENTS), "What the resource needs before it can start"),
     option("migration-threshold", "INFINITY", Integer, "After this many failures the resource leaves a node"),

@@ -1,7 +1,7 @@
 //! The cluster as the configuration and the status section describe it: nodes, resources, constraints.
 //!
 //! The configuration never changes once it is read. The state (flags of nodes, roles, scores on nodes) is changed by the later
-//! phases; see `ARCHITECTURE.md`.
+//! phases; see the engine's `ARCHITECTURE.md`.
 
 use std::ops::{Index, IndexMut};
 

@@ -10,6 +10,13 @@ const ADDRESSES: [&str; 2] = ["IPaddr2", "IPaddr"];
 #[cfg(feature = "catalog")]
 const BOARDS: [&str; 5] = ["fence_ipmilan", "fence_idrac", "fence_ilo", "fence_imm", "fence_redfish"];
 
+/// The address of a service or of a fence device's board, in one spelling.
+#[cfg(feature = "catalog")]
+pub(super) fn claim(resource: ElementRef<'_>) -> Option<String> {
+    let text = address(resource).or_else(|| Some(board(resource)?.0))?;
+    Some(text.parse::<IpAddr>().map_or_else(|_| text.to_owned(), |address| address.to_string()))
+}
+
 /// Says so if one of these primitives has the address of a service or fence device already.
 #[cfg(feature = "catalog")]
 pub(super) fn conflict<'c>(service: ElementRef<'_>, all: impl Iterator<Item = ElementRef<'c>>) -> Option<String> {

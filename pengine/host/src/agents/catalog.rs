@@ -141,7 +141,12 @@ impl AgentCatalog {
     pub fn similar(&self, name: &str) -> Option<String> {
         let names = self.all.get_or_init(|| self.names(None, None));
         if name.contains(':') {
-            let names: Vec<String> = names.iter().map(AgentName::to_string).collect();
+            // A common class and provider don't make two short names similar.
+            let own = name.rsplit(':').next().unwrap_or(name);
+            let is_near = |agent: &&AgentName| {
+                strsim::normalized_damerau_levenshtein(&own.to_lowercase(), &agent.type_name.to_lowercase()) >= 0.5
+            };
+            let names: Vec<String> = names.iter().filter(is_near).map(AgentName::to_string).collect();
             nearest(name, names.iter().map(String::as_str)).map(str::to_owned)
         } else {
             nearest(name, names.iter().map(|agent| agent.type_name.as_str())).map(str::to_owned)

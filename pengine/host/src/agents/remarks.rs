@@ -7,13 +7,11 @@ use pengine::agent::{AgentFinding, AgentMetadata, AgentName, check, nearest, sug
 use pengine::check::is_meta_attribute;
 use pengine::cib::{ConfiguredResource, ElementRef, write_xml};
 
-use super::addresses::{against_clone, conflict, mistake};
+use super::addresses::{against_clone, claim, conflict, mistake};
 use super::{AgentCatalog, MetadataError, agent_of};
 
 /// The provider of the agents that `pengined` has itself. They are missing until it has run.
 const OWN_PROVIDER: &str = "pengine";
-/// For how many changed resources the address is compared with all others.
-const MOST_COMPARED: usize = 20;
 
 /// How serious a remark is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,6 +27,8 @@ pub enum RemarkKind {
     Mistaken,
     /// A new resource has an agent or a parameter that is probably misspelt. Other machines may have it all the same.
     Misspelt,
+    /// A resource lacks a required parameter, or has the address of another one. A later change may set that right.
+    Unworkable,
 }
 
 /// What is wrong with a resource.
@@ -44,6 +44,13 @@ pub struct Remark {
 }
 
 impl Remark {
+    /// Whether it is likely to hold on the nodes, too, whatever versions of the agents they have.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_mistake(&self) -> bool {
+        !matches!(self.kind, RemarkKind::Absent | RemarkKind::Doubtful)
+    }
+
     /// Whether `pengine` and the console refuse a change with this remark, unless it is forced.
     #[doc(hidden)]
     #[must_use]
@@ -59,15 +66,19 @@ impl AgentCatalog {
         let present: HashMap<&str, ElementRef<'_>> = primitives(after).collect();
         let mut similar = HashMap::new();
         let mut remarks = missing_alert_programs(before, after);
-        let mut comparisons = 0..MOST_COMPARED;
+        let is_changed = |id, primitive| known.get(id).is_none_or(|&old| write_xml(old) != write_xml(primitive));
+        let mut owners: HashMap<String, Vec<(&str, ElementRef<'_>)>> = HashMap::new();
+        for (id, primitive) in primitives(after) {
+            claim(primitive).into_iter().for_each(|address| owners.entry(address).or_default().push((id, primitive)));
+        }
         for (id, primitive) in primitives(after) {
             let old = known.get(id).copied();
             let mut remark = |kind, text| remarks.push(Remark { kind, text: format!("{id}: {text}"), id: id.to_owned() });
             if let Some(reason) = against_its_clone(primitive).filter(|_| old.and_then(against_its_clone).is_none()) {
                 remark(RemarkKind::Doubtful, reason);
             }
-            let is_changed = old.is_none_or(|old| write_xml(old) != write_xml(primitive));
-            let Some(agent) = agent_of(ConfiguredResource::of(primitive).agent_element()).filter(|_| is_changed) else {
+            let Some(agent) = agent_of(ConfiguredResource::of(primitive).agent_element()).filter(|_| is_changed(id, primitive))
+            else {
                 continue;
             };
             let metadata = self.metadata(&agent);
@@ -79,8 +90,12 @@ impl AgentCatalog {
             for found in examine(primitive) {
                 remark(if old_remarks.contains(&found) { RemarkKind::Doubtful } else { found.0 }, found.1);
             }
-            if let Some(text) = comparisons.next().and_then(|_| conflict(primitive, primitives(after).map(|(_, other)| other))) {
-                remark(RemarkKind::Doubtful, text);
+            let rivals = claim(primitive).and_then(|address| owners.get(&address)).map_or(&[][..], Vec::as_slice);
+            // Of two new resources, only the second one gets the remark.
+            let is_first = rivals.first().is_some_and(|&(first, _)| first == id);
+            let rivals = rivals.iter().filter(|&&(id, rival)| !is_first || !is_changed(id, rival)).map(|&(_, rival)| rival);
+            if let Some(text) = conflict(primitive, rivals) {
+                remark(RemarkKind::Unworkable, text);
             }
             match metadata {
                 Err(error) if error.problem == MetadataError::NotInstalled && !is_own_agent(&agent) => {
@@ -123,6 +138,9 @@ fn examine(resource: ElementRef<'_>, agent: &AgentName, metadata: Option<&AgentM
     let Some(metadata) = metadata else { return found };
     // A template and its primitives complete each other.
     let is_whole = resource.name() == "primitive" && resource.attr("template").is_none();
+    // A parameter may come from another set, or from a group or clone.
+    let has_references = resource.descendants().any(|part| part.attr("id-ref").is_some())
+        || resource.parent().is_some_and(|whole| whole.child("instance_attributes").is_some());
     let findings = check(metadata, parameters_of(resource));
     let lacks_one = is_whole && findings.iter().any(|finding| matches!(finding, AgentFinding::Missing { .. }));
     for finding in findings {
@@ -130,6 +148,10 @@ fn examine(resource: ElementRef<'_>, agent: &AgentName, metadata: Option<&AgentM
             AgentFinding::WrongValue { .. } | AgentFinding::Unknown { meant: Some(_), .. } => RemarkKind::Mistaken,
             AgentFinding::Unknown { .. } if lacks_one => RemarkKind::Misspelt,
             AgentFinding::Missing { .. } if !is_whole => continue,
+            // Fence agents also get parameters from the cluster and from their own files.
+            AgentFinding::Missing { .. } if !ConfiguredResource::of(resource).is_fence_device() && !has_references => {
+                RemarkKind::Unworkable
+            }
             _ => RemarkKind::Doubtful,
         };
         found.push((kind, finding.message(agent)));

@@ -32,10 +32,22 @@ const LIVE_CIB: &str = "cib.xml.live";
 /// How deep that file lies in a sosreport.
 const DEEPEST_CIB: usize = 6;
 
-/// The nearest live CIB in a folder that is not empty. Links are not followed.
-fn live_cib_below(folder: &Path) -> io::Result<Option<PathBuf>> {
+/// The CIB in an unpacked report, or in a directory where somebody has collected one with its logs.
+fn cib_below(folder: &Path) -> io::Result<Option<PathBuf>> {
+    if let Some(live) = nearest(folder, LIVE_CIB, DEEPEST_CIB)? {
+        return Ok(Some(live));
+    }
+    let mut own = fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
+    own.retain(|path| path.extension().is_some_and(|ending| ending == "xml") && !path.is_symlink());
+    // Other XML files may be there, too.
+    own.retain(|path| files::read(path).is_ok_and(|text| text.contains("<cib")));
+    if own.len() == 1 { Ok(own.pop()) } else { nearest(folder, "cib.xml", 2) }
+}
+
+/// The nearest file of this name that is not empty. Links are not followed.
+fn nearest(folder: &Path, name: &str, depth: usize) -> io::Result<Option<PathBuf>> {
     let mut folders = vec![folder.to_owned()];
-    for _ in 0..DEEPEST_CIB {
+    for _ in 0..depth {
         let mut entries = Vec::new();
         for folder in folders.drain(..) {
             entries.extend(fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?);
@@ -43,7 +55,7 @@ fn live_cib_below(folder: &Path) -> io::Result<Option<PathBuf>> {
         entries.sort_by_cached_key(fs::DirEntry::path);
         for entry in entries {
             let kind = entry.file_type()?;
-            if kind.is_file() && entry.file_name() == LIVE_CIB && entry.metadata()?.len() > 0 {
+            if kind.is_file() && entry.file_name() == name && entry.metadata()?.len() > 0 {
                 return Ok(Some(entry.path()));
             }
             folders.extend(kind.is_dir().then(|| entry.path()));
@@ -209,7 +221,7 @@ impl Report {
         Ok(Self::named_cib_in(path)?.map(|(_, text)| text))
     }
 
-    /// The same with its path. The report may be unpacked, if it is one of `crm_report`.
+    /// The same with its path. The report may be unpacked.
     ///
     /// # Errors
     ///
@@ -217,7 +229,7 @@ impl Report {
     #[doc(hidden)]
     pub fn named_cib_in(path: &Path) -> Result<Option<(PathBuf, String)>, ReadError> {
         if path.is_dir() {
-            return live_cib_below(path)?.map(|file| files::read(&file).map(|text| (file, text))).transpose();
+            return cib_below(path)?.map(|file| files::read(&file).map(|text| (file, text))).transpose();
         }
         let is_cib = |path: &Path| path.ends_with("cib.xml") || path.ends_with(LIVE_CIB);
         let mut members = archive::read(&mut File::open(path)?, path, LIMITS, is_cib)?;

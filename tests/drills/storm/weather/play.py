@@ -124,6 +124,8 @@ class Player:
             return Element("nothing")
 
     def shut_down(self) -> list[str]:
+        if not self.c.under_pacemaker:
+            self.c.run("n1", "pengine cluster report /var/log/bundle")
         for node in self.c.nodes:
             self.machines.signal(node, "TERM")
         self.c.happens(lambda: not self.machines.usable(), within=60)

@@ -39,6 +39,10 @@ impl Bundle {
         self.inputs.inputs.extend(inputs);
     }
 
+    pub(super) fn add_action_logs(&mut self, logs: impl Iterator<Item = (PathBuf, String)>) {
+        self.inputs.action_logs.extend(logs);
+    }
+
     pub(super) fn input_count(&self) -> usize {
         self.inputs.inputs.len()
     }

@@ -176,6 +176,7 @@ impl Collection {
             }
         }
         let is_skipped = |path: &Path| skipped.iter().any(|member| path.starts_with(member.name));
+        self.bundle.add_action_logs(found.report.action_logs.into_iter().filter(|(path, _)| is_skipped(path)));
         self.bundle.add_inputs(found.report.inputs.into_iter().filter(|found| is_skipped(&found.input.path)));
     }
 

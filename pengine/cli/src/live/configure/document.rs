@@ -121,7 +121,7 @@ impl<'d> Document<'d> {
         let old = old.filter(|old| old.section("nodes").is_some_and(|nodes| nodes.children().next().is_some()));
         let text =
             old.map_or_else(|| changed.to_xml_without(|at| matches!(at.name(), "resources" | "constraints")), |old| old.to_xml());
-        let Situation { source, cluster } = Situation::of_text(source, &text, None)?;
+        let Situation { source, cluster, .. } = Situation::of_text(source, &text, None)?;
         cluster
             .predict_after(&cluster.with_configuration_of(&changed), &Events::default())
             .map_err(|error| unusable(&source, error))

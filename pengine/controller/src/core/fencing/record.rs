@@ -79,6 +79,7 @@ impl FencingRecord {
             reason: end.and_then(|end| end.failure.clone()),
             took_ms: None,
             confirmed: self.is_confirmed,
+            requester: (self.client != super::SCHEDULER).then(|| (self.client.clone(), self.origin.clone())),
         }
     }
 

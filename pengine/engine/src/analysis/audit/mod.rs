@@ -8,6 +8,8 @@ pub(crate) mod course;
 mod environment;
 mod failed_stops;
 mod faults;
+mod healthy_values;
+pub(crate) mod loops;
 mod monitors;
 mod network;
 mod old_histories;
@@ -126,6 +128,13 @@ impl Audit {
     ///
     /// If the premises name an unknown node, or if it is ambiguous what to change for them.
     pub fn begin_with(cib: &Cib, settings: &Settings, premises: &Premises) -> Result<Self, SimulateError> {
+        let (premises, values) = healthy_values::added_to(premises, cib, settings)?;
+        let mut audit = Self::on_premises(cib, settings, &premises)?;
+        audit.assumptions.extend((!values.is_empty()).then_some(Assumption::HealthyAttributes(values)));
+        Ok(audit)
+    }
+
+    fn on_premises(cib: &Cib, settings: &Settings, premises: &Premises) -> Result<Self, SimulateError> {
         let mut cib = cib.clone();
         let tickets = premises.apply(&mut cib, settings)?;
         Ok(Self::of(cib, settings.clone(), premises, tickets))

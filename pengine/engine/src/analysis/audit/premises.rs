@@ -67,6 +67,8 @@ pub enum Assumption {
     FencingKeepsFailing(Vec<String>),
     /// Clients can reach these addresses on each node. Nothing in the cluster tests that.
     ClientNetworkWorks(Vec<String>),
+    /// The input can't tell these node attributes, and resources run only with such values.
+    HealthyAttributes(Vec<(String, String)>),
 }
 
 impl Premises {
@@ -125,6 +127,10 @@ impl Premises {
     pub(super) fn accepted_services(&self, cluster: &Cluster) -> BTreeSet<String> {
         let is_accepted = |&leaf: &ResourceId| cluster.ancestry(leaf).any(|at| self.accepted.contains(&cluster[at].xml_id));
         leaves(cluster).filter(is_accepted).map(|leaf| service_of(cluster, leaf).to_owned()).collect()
+    }
+
+    pub(super) fn names_attribute(&self, name: &str) -> bool {
+        self.attributes.iter().any(|given| given.name == name)
     }
 
     /// Whether the caller has given an attribute for a node, or else for all of them.

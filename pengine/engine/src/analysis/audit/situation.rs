@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Premises;
 use super::course::{Events, Start};
+use super::loops::Loop;
 use super::premises::is_of_no_cluster;
 use crate::analysis::careful::Policy;
 use crate::analysis::outcome::{Outcome, State, Step};
@@ -50,6 +51,7 @@ impl Situation {
     ///
     /// If it is ambiguous which nodes the configuration has.
     pub fn assumed(configuration: Cib, settings: Settings, premises: Premises) -> Result<Self, SimulateError> {
+        let (premises, _) = super::healthy_values::added_to(&premises, &configuration, &settings)?;
         let events = Events { premises, ..Events::default() };
         let cib = settled(configuration.clone(), &settings, &events)?;
         Ok(Self { cib, settings, premises: events.premises, before_first_start: Some(configuration) })
@@ -102,6 +104,12 @@ impl Situation {
             start: start.cib,
             end,
         })
+    }
+
+    /// The loop in which a prediction ends, if it does.
+    #[must_use]
+    pub fn loop_in(&self, prediction: &Prediction) -> Option<Loop> {
+        prediction.outcome.is_unstable.then(|| Loop::of(&prediction.end, &self.settings, &self.premises)).flatten()
     }
 
     /// What is different in another cluster, once both have carried out their plans.

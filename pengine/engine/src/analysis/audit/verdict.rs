@@ -3,14 +3,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::environment::{cluster_nodes, count_members};
+use super::loops::Loop;
 use super::outcome::ScenarioReport;
 use super::services::{leaves, service_of};
 use super::stability::StableState;
-use super::{Assumption, Audit, AuditRemedy, AuditReport, Caveat, Scenario};
+use super::{Assumption, Audit, AuditRemedy, AuditReport, Caveat, End, Premises, Scenario};
 use crate::analysis::blocked::Blocker;
 use crate::analysis::careful::AvoidableLoss;
 use crate::analysis::explain::{Chain, Effect, Fact, NodeEvent, Subject, chains};
 use crate::analysis::fencing::callers;
+use crate::cib::edit::MoveKind;
 use crate::cib::{Cib, NoQuorumPolicy};
 use crate::model::{Cluster, NodeId};
 use crate::read::history::matching::base_name;
@@ -50,6 +52,9 @@ pub struct Verdict {
     /// What helps against the first findings.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
     pub(crate) remedies: Vec<AuditRemedy>,
+    /// The first loop that the cluster gets into.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) first_loop: Option<Loop>,
 }
 
 /// A scenario in which services go on running that the cluster wants to stop.
@@ -76,6 +81,22 @@ pub struct WeakPoint {
     pub demoted: Vec<String>,
     /// Why. Beyond the tenth weak point this may be empty.
     pub causes: Vec<Cause>,
+}
+
+impl WeakPoint {
+    /// The resources that are lost with a node because constraints without conditions allow them no other one.
+    pub(crate) fn pinned(&self) -> impl Iterator<Item = &String> {
+        let is_of_node = matches!(self.scenario, Scenario::NodeFailure { .. }) && !self.lost.is_empty();
+        let chains = self.causes.iter().flat_map(|cause| if let Cause::Decision(chains) = cause { &chains[..] } else { &[] });
+        chains.filter(move |_| is_of_node).filter_map(|chain| match &chain.fact {
+            Fact::Location { resource, by, for_promotion: false, .. } => {
+                let is_fixed = by.tests.iter().all(|test| test.attribute == "#uname");
+                (is_fixed && MoveKind::of_id(&by.id).is_none()).then_some(resource)
+            }
+            Fact::NotAllowed { resource, .. } => Some(resource),
+            _ => None,
+        })
+    }
 }
 
 /// Why a service doesn't run or has no primary. It prints as sentences.
@@ -149,6 +170,7 @@ impl Audit {
             sound,
             anything_runs,
             stuck_plans: self.stuck_plans(&report),
+            first_loop: self.first_loop(&report),
             report,
             unpromoted,
             idle_causes,
@@ -158,6 +180,15 @@ impl Audit {
             without_fencing: self.assumptions.contains(&Assumption::LostNodesAreOff),
             assumptions: self.assumptions.clone(),
         }
+    }
+
+    fn first_loop(&self, report: &AuditReport) -> Option<Loop> {
+        let premises = Premises::default().quorum(self.environment.quorum);
+        if report.start != End::Settled {
+            return Loop::of(&self.cib, &self.settings, &premises);
+        }
+        let restless = report.scenarios.iter().find(|at| at.end != End::Settled)?;
+        self.simulate_and(&restless.scenario, |cib, _| Loop::of(cib, &self.settings, &premises))
     }
 
     /// A plan that is stuck may lose nothing, so no row shows it. Without a failure, only an unmanaged resource can be in its way.

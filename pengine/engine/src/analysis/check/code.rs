@@ -61,7 +61,8 @@ codes! {
     "An option or attribute has an invalid value, or a required value is missing. The cluster then either uses the default, \
      which may be the opposite of what you intended, or ignores the whole element. This code is also reported as a warning when \
      an option is obsolete, when a setting has no effect, or when a resource doesn't meet a requirement that the documentation \
-     of a well-known agent states.";
+     of a well-known agent states. Examples are a service that starts before its storage or its address, and an address that \
+     doesn't follow the primary.";
     /// A reference to something that doesn't exist.
     DanglingReference, "dangling-reference", Error,
     "The configuration refers to something that doesn't exist: a resource, template or tag in a constraint, an element by id-ref, \
@@ -113,9 +114,9 @@ codes! {
      your data. If it recovers the resources elsewhere, both nodes may write. If fencing is enabled but there is no device, resources \
      don't start at all. A device can fence a node only if it is enabled and may run on another node. In a fencing level, every \
      device must list the node.";
-    /// An operation has no timeout.
+    /// A stop operation has no timeout.
     NoTimeout, "no-timeout", Warning,
-    "Neither the operation nor op_defaults sets a timeout, so the timeout is 20 seconds. That is too short to start or stop many \
+    "Neither the stop operation nor op_defaults sets a timeout, so the timeout is 20 seconds. That is too short to stop many \
      services, and a node is fenced if a stop times out. Set the timeout that the agent's description recommends.";
     /// Two operations have the same name and interval.
     DuplicateOperation, "duplicate-operation", Error,

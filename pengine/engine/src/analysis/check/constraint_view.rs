@@ -1,5 +1,6 @@
 //! The constraints as the scheduler reads them, without those that depend on rules or on the state of the cluster.
 
+use petgraph::unionfind::UnionFind;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::collector::FindingCollector;
@@ -74,6 +75,24 @@ impl<'r> ConstraintView<'r> {
         let direct = attracting().flat_map(sides).filter(|(own, own_role, _)| primaries.contains(own) && *own_role == Some(role));
         let links = attracting().flat_map(sides).filter(|(own, ..)| !primaries.contains(own));
         reach(direct.map(|(.., other)| other), links.map(|(own, _, other)| (own, other)))
+    }
+
+    /// The outermost resources that any chain of colocations joins, by their indices.
+    pub(super) fn colocated_sets(&self) -> UnionFind<usize> {
+        let mut together = UnionFind::new(self.cluster.resources.len());
+        for colocation in self.colocations().filter(|at| at.score > Score::ZERO) {
+            together.union(self.cluster.top_of(colocation.primary).index(), self.cluster.top_of(colocation.dependent).index());
+        }
+        together
+    }
+
+    /// The same for orders of any kind. One shows that somebody has thought about it, and a chain of them may have the same effect.
+    pub(super) fn ordered_sets(&self) -> UnionFind<usize> {
+        let mut ordered = UnionFind::new(self.cluster.resources.len());
+        for order in &self.orders {
+            ordered.union(self.cluster.top_of(order.first.0).index(), self.cluster.top_of(order.then.0).index());
+        }
+        ordered
     }
 
     /// Whether a resource runs on one node at most: it is no clone or bundle, nor part of one.

@@ -28,10 +28,12 @@ mod operations;
 mod options;
 mod orders;
 mod partners;
+mod primary_address;
 mod promotions;
 mod references;
 mod rule_names;
 mod schema;
+mod start_order;
 mod storage;
 mod structure;
 mod times;
@@ -105,6 +107,14 @@ pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibErro
     Ok(collect(&document, cib, now).finish())
 }
 
+/// Whether a configuration has resources, but neither nodes nor the fence device that it needs. Guides print such parts.
+#[doc(hidden)]
+#[must_use]
+pub fn is_part_without_fencing(cib: &Cib, now: i64) -> bool {
+    cib.section("nodes").is_none_or(|nodes| nodes.children().next().is_none())
+        && Snapshot::read(cib, &Settings { now, ..Settings::default() }).misses_fence_device()
+}
+
 /// The messages about users of storage that lack their constraints. No simulated agent fails for that, so an audit has to ask.
 pub(crate) fn untied_storage(cib: &Cib, cluster: &crate::model::Cluster, now: i64) -> Vec<String> {
     let Some(text) = storage::has_providers(cluster).then(|| cib.to_xml()) else { return Vec::new() };
@@ -154,6 +164,8 @@ fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollec
     orders::check(&mut collector, &view);
     promotions::check(&mut collector, &view);
     storage::check(&mut collector, &view);
+    start_order::check(&mut collector, cib, &view);
+    primary_address::check(&mut collector, &view);
     clones::check(&mut collector, &view);
     clones::check_names(&mut collector);
     // This comes last, because it changes the scores of the resources.

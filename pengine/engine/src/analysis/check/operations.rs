@@ -75,7 +75,8 @@ fn check_name<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>) {
 fn check_timeout<'d>(collector: &mut FindingCollector<'d>, op: Node<'d, 'd>, has_default: bool) {
     let name = op.attribute("name").unwrap_or_default();
     match op.attribute("timeout") {
-        None if !has_default && !has_pair(op, "timeout") => {
+        // The usual tools write other operations without one, and only a failed stop gets the node fenced.
+        None if name == "stop" && !has_default && !has_pair(op, "timeout") && !op.has_attribute("on-fail") => {
             collector.note(Code::NoTimeout, op, "timeout", format!("the operation {name} has no timeout"));
         }
         None => {}

@@ -1,6 +1,5 @@
 //! Finds resources that follow a promotion in time but not in place, or in place but not in time.
 
-use petgraph::unionfind::UnionFind;
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::Code;
@@ -24,11 +23,7 @@ fn check_missing_orders(collector: &mut FindingCollector<'_>, view: &ConstraintV
     if with_promoted.peek().is_none() {
         return;
     }
-    // An order of any kind shows that somebody has thought about it, and a chain of them may have the same effect.
-    let mut ordered = UnionFind::new(cluster.resources.len());
-    for order in &view.orders {
-        ordered.union(cluster.top_of(order.first.0).index(), cluster.top_of(order.then.0).index());
-    }
+    let ordered = view.ordered_sets();
     for colocation in with_promoted {
         let is_ordered = ordered.equiv(cluster.top_of(colocation.primary).index(), cluster.top_of(colocation.dependent).index());
         let Some(element) = collector.element(&colocation.id).filter(|_| !is_ordered) else { continue };

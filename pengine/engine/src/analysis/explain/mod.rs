@@ -32,7 +32,7 @@ pub use diagnosis::{
     Chain, DeviceObstacle, Effect, Fact, NewConstraint, NodeDiagnosis, NodeEvent, Reach, Rule, Subject, Tool, ValueList, Wait,
     chains, diagnose_node, diagnose_with,
 };
-pub(crate) use diagnosis::{Doubt, Doubts, Observation, Spot, Troubles};
+pub(crate) use diagnosis::{Doubt, Doubts, Lever, Observation, Spot, Suspicion, Troubles};
 #[cfg(feature = "check")]
 pub(crate) use diagnosis::{hints_about, observations_about, unfenceable};
 #[cfg(feature = "configure")]

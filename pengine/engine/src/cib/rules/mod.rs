@@ -84,6 +84,11 @@ pub fn rule_passes(rule: ElementRef<'_>, scope: IdScope<'_>, input: &RuleInput<'
     passes
 }
 
+/// Whether an `expression` passes on a node that has only this attribute.
+pub(crate) fn passes_with(condition: ElementRef<'_>, name: &str, value: &str) -> bool {
+    expression::passes(condition, &RuleInput { node: Some(&NameValues::from_iter([(name, value)])), ..RuleInput::default() })
+}
+
 /// Whether a `date_expression` passes at a time.
 #[cfg(feature = "configure")]
 pub(crate) fn date_passes(condition: ElementRef<'_>, zone: super::TimeZone, now: i64) -> bool {

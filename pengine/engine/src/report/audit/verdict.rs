@@ -36,7 +36,7 @@ impl Verdict {
         let every = if has_gaps { "except for the accepted losses, every" } else { "every" };
         let verdict = if self.sound && self.without_fencing {
             format!(
-                "PASSED without fencing: {every} service survives each single failure that was simulated, but only if a lost \
+                "PASSED without fencing: {every} resource survives each single failure that was simulated, but only if a lost \
                  node is really off ({tried})."
             )
         } else if self.sound {
@@ -97,19 +97,37 @@ impl Verdict {
             section(&mut page, "Even if nothing happens", &[idle], |page, idle| write_causes(page, idle, &self.idle_causes));
         }
         section(&mut page, "What helps", &self.remedies, |page, remedy| page.item(remedy));
-        let ends = self.report.scenarios.iter().map(|at| (scenario_text(&at.scenario), &at.end));
-        let ends = std::iter::once(("without any failure".to_owned(), &self.report.start)).chain(ends);
-        let restless =
-            ends.filter(|(_, end)| **end != End::Settled).map(|(name, end)| format!("{name}: {}", cycle_of(end).join(", ")));
-        section(&mut page, "The cluster never becomes stable", &shortened(restless.collect(), "scenarios"), |page, line| {
-            page.item(line)
-        });
+        let pinned = BTreeSet::from_iter(self.weak_points.iter().flat_map(WeakPoint::pinned).map(String::as_str));
+        if !pinned.is_empty() {
+            page.blank();
+            let list = Vec::from_iter(pinned).join(",");
+            page.line(format_args!("If a resource belongs to one node on purpose, accept its loss: --accept-loss {list}"));
+        }
+        section(&mut page, "The cluster never becomes stable", &self.unrest(), |page, line| page.item(line));
         section(&mut page, "Resources that should stop but keep running", &self.stuck_plans, |page, plan| {
             write_causes(page, &scenario_text(&plan.scenario), &plan.causes);
         });
         section(&mut page, "Warnings", &self.warnings, |page, warning| page.item(warning));
         section(&mut page, "The audit assumes", &self.assumptions, |page, assumption| page.item(assumption));
         page
+    }
+
+    /// The scenarios that don't end. A loop that is understood is told once.
+    fn unrest(&self) -> Vec<String> {
+        let ends = self.report.scenarios.iter().map(|at| (scenario_text(&at.scenario), &at.end));
+        let ends = std::iter::once(("without any failure".to_owned(), &self.report.start)).chain(ends);
+        let restless = Vec::from_iter(ends.filter(|(_, end)| **end != End::Settled));
+        let (Some(found), [(first, _), others @ ..]) = (&self.first_loop, &restless[..]) else {
+            let lines = restless.iter().map(|(name, end)| format!("{name}: {}", cycle_of(end).join(", ")));
+            return shortened(lines.collect(), "scenarios");
+        };
+        let passage = found.passage();
+        let mut lines = vec![format!("{first}: {}", passage.text)];
+        lines.extend(passage.items.iter().map(ToString::to_string));
+        lines.extend(
+            (!others.is_empty()).then(|| format!("it also stays unstable in {}", counted(others.len(), "other scenario"))),
+        );
+        lines
     }
 
     fn write_summary(&self, page: &mut Page) {

@@ -192,6 +192,12 @@ impl Display for Assumption {
                     listed(&attributes, "attributes")
                 )
             }
+            Self::HealthyAttributes(attributes) => write!(
+                f,
+                "All nodes have these attributes, because the rules need such values and the input can't tell the real ones: {}. \
+                 Make sure that something sets them, or use --attribute to assume different values.",
+                listed(&Vec::from_iter(attributes.iter().map(|(name, value)| format!("{name}={value}"))), "attributes")
+            ),
             Self::UnsetAttributes(names) => {
                 write!(
                     f,

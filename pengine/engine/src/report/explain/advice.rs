@@ -1,13 +1,10 @@
 //! Advice that follows from the facts, and can't be tried on a copy.
 
-use crate::analysis::explain::{Bond, Chain, Effect, Fact, Tool, Troubles, Wait};
+use crate::analysis::explain::{Bond, Chain, Effect, Fact, FailureNote, Suspicion, Tool, Troubles, Wait};
 use crate::model::Role;
 
 use super::commands::{cleanup, confirm_off, refresh};
 use super::words::names_text;
-
-/// The exit statuses for "invalid parameter" and "not configured".
-const BAD_PARAMETERS: [i64; 2] = [2, 6];
 
 /// The advice for some chains and waits, each once.
 pub(super) fn advice(chains: &[Chain], waits: &[Wait], troubles: &Troubles, tool: Tool) -> Vec<String> {
@@ -51,6 +48,35 @@ pub(super) fn unblocking(chain: &Chain, tool: Tool) -> Option<String> {
     blocks.then(|| format!("when the cause is fixed, unblock {resource}: {}", cleanup(tool, resource, node)))
 }
 
+pub(in crate::report) fn for_failure(resource: &str, node: &str, failure: &FailureNote) -> Option<String> {
+    let operation = &failure.operation;
+    Some(match failure.suspicion()? {
+        Suspicion::EarlyProbe { lacks } => format!(
+            "the probe has run before {lacks} was started on {node}, because probes don't wait for an order. The configuration is \
+             probably right, and the agent should have answered 'not running'. Clean up the failure, and update the agent of {resource}"
+        ),
+        Suspicion::Known(reading) => format!("the evidence shows that {}: {}", reading.meaning, reading.remedy),
+        Suspicion::Exited => format!("find out why the service of {resource} exits during its {operation}, and fix that"),
+        Suspicion::StuckAfterError => {
+            format!(
+                "fix the error in the lines above. The {operation} of {resource} has probably waited for something that had failed"
+            )
+        }
+        Suspicion::SlowOrStuck => format!(
+            "find out why the {operation} of {resource} takes so long. If it hangs, repair what it waits for; if it is only slow, \
+             give it a longer timeout"
+        ),
+        Suspicion::NodeDiffers { works_on } => format!(
+            "the same parameters work on {}, so find out what {resource} lacks on {node}, such as a file, a device or a package",
+            names_text(works_on)
+        ),
+        Suspicion::BadParameters => format!(
+            "the agent rejects the parameters of {resource}: correct them, or whatever they refer to, such as a file or a device"
+        ),
+        Suspicion::FailedStop => format!("find out why the stop of {resource} fails, and fix that"),
+    })
+}
+
 fn for_fact(fact: &Fact, troubles: &Troubles, tool: Tool) -> Vec<String> {
     match fact {
         Fact::Failure { resource, node, is_over: true, .. } => {
@@ -61,21 +87,7 @@ fn for_fact(fact: &Fact, troubles: &Troubles, tool: Tool) -> Vec<String> {
                 "check that the machine {resource} is up, that its remote daemon is running, and that the cluster nodes can reach it"
             )]
         }
-        Fact::Failure { resource, failure, .. } if failure.has_waited_in_vain => {
-            vec![format!("find out why the service of {resource} exits during its {}, and fix that", failure.operation)]
-        }
-        Fact::Failure { resource, failure, .. } if failure.timeout_ms.is_some() => {
-            vec![format!("find out why the {} of {resource} takes so long, or give it a longer timeout", failure.operation)]
-        }
-        Fact::Failure { resource, failure, .. } if failure.has_exit_status() && BAD_PARAMETERS.contains(&failure.status) => {
-            vec![format!(
-                "the agent rejects the parameters of {resource}: correct them, or whatever they refer to, such as a file \
-                 or a device"
-            )]
-        }
-        Fact::Failure { resource, failure, .. } if failure.operation == "stop" => {
-            vec![format!("find out why the stop of {resource} fails, and fix that")]
-        }
+        Fact::Failure { resource, node, failure, .. } => Vec::from_iter(for_failure(resource, node, failure)),
         Fact::ParametersChanged { resource, is_reloaded: false } => {
             vec![format!("to avoid the restart, restore the old parameters of {resource}")]
         }

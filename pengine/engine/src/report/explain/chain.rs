@@ -48,7 +48,13 @@ impl Chain {
             lines.extend((*is_over && !is_harmless).then(|| "the cluster has already reacted to this failure".to_owned()));
             lines.extend(forbids.map(|reach| match reach {
                 Reach::Node => format!("a retry can't fix this error, so {resource} is banned from {node}"),
-                Reach::Cluster => format!("this error would occur on every node, so {resource} is banned from all nodes"),
+                Reach::Cluster if failure.signs.works_on.is_empty() => {
+                    format!("the cluster takes this for an error in the configuration, so {resource} is banned from all nodes")
+                }
+                Reach::Cluster => format!(
+                    "the cluster takes this for an error in the configuration, so {resource} is banned from all nodes, although it works on {}",
+                    names_text(&failure.signs.works_on)
+                ),
             }));
         }
         if let Fact::Decision { cause: MainCause::Promoted { nodes, .. } } = &self.fact {

@@ -36,7 +36,7 @@ pub(super) fn refresh(tool: Tool, resource: &str) -> String {
     choose(tool, ["pengine resource refresh {0}", "pcs resource refresh {0}", "crm resource refresh {0}"], &[resource])
 }
 
-pub(super) fn confirm_off(tool: Tool, node: &str) -> String {
+pub(in crate::report) fn confirm_off(tool: Tool, node: &str) -> String {
     choose(tool, ["pengine node confirm-off {0}", "pcs stonith confirm {0}", "stonith_admin --confirm {0}"], &[node])
 }
 

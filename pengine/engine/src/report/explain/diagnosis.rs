@@ -32,34 +32,6 @@ impl Hint {
 }
 
 impl Diagnosis {
-    /// The failures among its causes, the newest first. Each has the primitive, the node, the operation and the time.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn failures(&self) -> Vec<(&str, &str, &str, i64)> {
-        let failures = self.chains.iter().filter_map(|chain| match &chain.fact {
-            crate::analysis::explain::Fact::Failure { resource, node, failure, .. } => {
-                Some((crate::read::history::matching::base_name(resource), &**node, &*failure.operation, failure.at?))
-            }
-            _ => None,
-        });
-        let mut failures = Vec::from_iter(failures);
-        failures.sort_by_key(|&(.., at)| std::cmp::Reverse(at));
-        failures
-    }
-
-    /// Notes that the service of a primitive was gone while an operation ran into its timeout. That changes the advice.
-    #[doc(hidden)]
-    pub fn note_wait_in_vain(&mut self, primitive: &str, operation: &str) {
-        for chain in &mut self.chains {
-            if let crate::analysis::explain::Fact::Failure { resource, failure, .. } = &mut chain.fact
-                && crate::read::history::matching::base_name(resource) == primitive
-                && failure.operation == operation
-            {
-                failure.has_waited_in_vain = failure.timeout_ms.is_some();
-            }
-        }
-    }
-
     /// The diagnosis as readable text.
     #[must_use]
     pub fn to_text(&self) -> String {
@@ -78,27 +50,6 @@ impl Diagnosis {
     #[must_use]
     pub fn has_coordinator(&self) -> bool {
         !self.observations.contains(&Observation::NoCoordinator)
-    }
-
-    /// From when to when the logs may tell of the cause of a failure that [`Self::failures`] names.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn span_of(&self, (_, node, operation, at): (&str, &str, &str, i64)) -> Option<(i64, i64)> {
-        self.chains.iter().find_map(|chain| match &chain.fact {
-            Fact::Failure { node: own, failure, .. }
-                if own == node && failure.operation == operation && failure.at == Some(at) =>
-            {
-                failure.span
-            }
-            _ => None,
-        })
-    }
-
-    /// Drops the guesses about the failures of a primitive, because there is evidence on them.
-    #[doc(hidden)]
-    pub fn note_evidence(&mut self, primitive: &str) {
-        self.observations
-            .retain(|observation| !matches!(observation, Observation::KnownFailure { resource, .. } if resource == primitive));
     }
 
     /// The parts of [`Diagnosis::to_text`].

@@ -28,10 +28,18 @@ pub(super) fn setting_text(setting: Option<&SettingNote>) -> String {
     format!(" ({name}={value}{place})")
 }
 
-impl FailureNote {
+impl TimeZone {
     /// A time as `status` shows it. Without a known zone, the text says that it is in UTC.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn time_text(zone: Option<&Self>, seconds: i64) -> String {
+        zone.map_or_else(|| Self::default().format(seconds, "%F %T UTC"), |zone| zone.format(seconds, "%F %T"))
+    }
+}
+
+impl FailureNote {
     fn time_text(&self, seconds: i64) -> String {
-        self.zone.as_ref().map_or_else(|| TimeZone::default().format(seconds, "%F %T UTC"), |zone| zone.format(seconds, "%F %T"))
+        TimeZone::time_text(self.zone.as_ref(), seconds)
     }
 
     pub(super) fn expiry_text(&self) -> Option<String> {

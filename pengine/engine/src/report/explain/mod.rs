@@ -9,6 +9,9 @@ mod commands;
 mod diagnosis;
 mod difference;
 mod facts;
+mod failures;
+mod levers;
+mod loops;
 mod node;
 mod observations;
 mod placement;
@@ -23,6 +26,8 @@ use super::{Chunk, Page};
 pub use assumptions::fencing_caveats;
 pub(super) use chain::chain_passages;
 pub(super) use resource::section;
+#[cfg(feature = "configure")]
+pub(super) use {advice::for_failure, commands::confirm_off};
 
 /// The whole text of a page.
 pub(super) fn text_of(page: Page) -> String {

@@ -13,7 +13,7 @@ use crate::report::passage::{Item, Passage, PassageKind};
 const SHOWN_NODES: usize = 8;
 
 impl Observation {
-    pub(super) fn passages(&self) -> Vec<Passage> {
+    pub(in crate::report) fn passages(&self) -> Vec<Passage> {
         let meaning = |reading: &Option<&Reading>| {
             reading.map(|reading| Passage::new(PassageKind::Sequel, format!("{}.", reading.meaning)))
         };
@@ -28,7 +28,8 @@ impl Observation {
             Self::NoWatchdog => (format!("{}.", MISSING_WATCHDOG.meaning), Vec::new(), None),
             Self::WaitsForAll { absent } => {
                 let text = format!(
-                    "The cluster has not seen {} since it started. Corosync probably waits until it has seen all nodes once (wait_for_all, which \
+                    "The cluster has not seen {} since it started. The CIB can't tell a node that is down from one that runs, but is \
+                     unreachable. Corosync probably waits until it has seen all nodes once (wait_for_all, which \
                      two_node switches on). Without two_node or a quorum device, one of two nodes never has quorum.",
                     names_text(absent)
                 );
@@ -99,6 +100,15 @@ impl Observation {
                 let danger = alone.as_ref().map(|node| format!("If {node} fails, no other instance can be promoted."));
                 (text, Vec::new(), danger.map(|text| Passage::new(PassageKind::Sequel, text)))
             }
+            Self::Lever(lever) => (lever.text(), Vec::new(), None),
+            Self::OnlyStorageFencing { devices } => {
+                let text = format!(
+                    "Fencing with {} only cuts a node off from the shared disks, and doesn't reboot it. The node stays on, and its \
+                     cluster manager exits when it learns that it was fenced.",
+                    names_text(devices)
+                );
+                (text, Vec::new(), None)
+            }
             Self::KnownFailure { resource, reading } => {
                 (format!("About the failure of {resource}: {}.", uncapitalized(reading.meaning)), Vec::new(), None)
             }
@@ -116,7 +126,7 @@ impl Observation {
         [Passage { kind: PassageKind::Sentence, text, items }].into_iter().chain(sequel).collect()
     }
 
-    pub(super) fn advice(&self, tool: Tool) -> Vec<String> {
+    pub(in crate::report) fn advice(&self, tool: Tool) -> Vec<String> {
         match self {
             Self::NoCoordinator => vec![
                 "on each node, run 'corosync-quorumtool -s' and 'journalctl --boot --unit corosync'".to_owned(),
@@ -125,13 +135,17 @@ impl Observation {
                     .to_owned(),
                 "check that the nodes reach each other on corosync's ports (UDP 5405), and not by a loopback address".to_owned(),
             ],
-            Self::Avoidable(_) => Vec::new(),
+            Self::Avoidable(_) | Self::Lever(_) => Vec::new(),
+            Self::OnlyStorageFencing { .. } => {
+                vec!["reboot a fenced node by hand. For an automatic reboot, add sbd, a watchdog or a power device".to_owned()]
+            }
             Self::NoWatchdog => vec![MISSING_WATCHDOG.remedy.to_owned()],
             Self::WaitsForAll { absent } => {
                 let confirmations = Vec::from_iter(absent.iter().map(|node| confirm_off(tool, node))).join("; ");
                 let absent = names_text(absent);
                 vec![
-                    format!("start the cluster on {absent}; 'corosync-quorumtool -s' shows the flag WaitForAll and the votes"),
+                    if_unreachable(&absent),
+                    format!("otherwise start the cluster on {absent}; 'corosync-quorumtool -s' shows the flag WaitForAll and the votes"),
                     format!(
                         "with that flag, and only after you have verified that the power of {absent} is off: corosync-cmapctl -s quorum.cancel_wait_for_all \
                          u8 1; {confirmations}"
@@ -159,7 +173,10 @@ impl Observation {
                 format!("repair {}; 'pengine explain' shows the failures of a device", names_text(devices)),
                 format!("only after you have verified that {node} is powered off: {}", confirm_off(tool, node)),
             ],
-            Self::NeverJoined { node, twin: None } => vec![format!("start the cluster on {node}, or if it is a leftover: {}", remove_node(tool, node))],
+            Self::NeverJoined { node, twin: None } => vec![
+                if_unreachable(node),
+                format!("otherwise start the cluster on {node}, or if it is a leftover: {}", remove_node(tool, node)),
+            ],
             Self::AgentState { reading, .. } => reading.iter().map(|reading| reading.remedy.to_owned()).collect(),
             Self::UnfitReplicas { nodes, .. } => vec![format!(
                 "check the replication, and the logs of the service and its agent on {}. Don't override the promotion scores",
@@ -175,6 +192,14 @@ impl Observation {
             Self::Fencers { .. } => Vec::new(),
         }
     }
+}
+
+fn if_unreachable(nodes: &str) -> String {
+    format!(
+        "if corosync runs on {nodes}, the nodes don't reach each other, and forcing quorum would start resources twice. Put real \
+         addresses into corosync.conf, because a name may resolve to a loopback address ('corosync-cfgtool -s' shows it). Also check \
+         the firewall (UDP 5405) and the authkey"
+    )
 }
 
 /// The waits that advice may be given for. Fencing the former name of an online node would hit that node.
@@ -227,6 +252,8 @@ impl serde::Serialize for Observation {
             Self::FailedDevices { .. } => "failed_devices",
             Self::AgentState { .. } => "agent_state",
             Self::UnfitReplicas { .. } => "unfit_replicas",
+            Self::Lever(_) => "setting",
+            Self::OnlyStorageFencing { .. } => "only_storage_fencing",
             Self::KnownFailure { .. } => "known_failure",
             Self::MigrationAtShutdown { .. } => "migration_at_shutdown",
             Self::Fencers { .. } => "fencers",

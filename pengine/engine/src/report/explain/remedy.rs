@@ -58,6 +58,10 @@ fn promotion_advice(nodes: &[PromotionNote]) -> Option<String> {
 
 fn obstacle_advice(at: &NodeObstacle, tool: Tool) -> Option<String> {
     match &at.obstacle {
+        Obstacle::Failed { failure: Some(failure), .. } if failure.is_fatal && failure.expires.is_some() => Some(
+            "the cluster tries again whenever the failure expires. If that is too often, raise or remove failure-timeout"
+                .to_owned(),
+        ),
         Obstacle::Failed { failure: Some(failure), .. } if failure.is_fatal => Some(
             "for the future: the meta-attribute failure-timeout makes failures expire automatically, and \
              start-failure-is-fatal=false makes migration-threshold apply to failed starts as well"

@@ -132,7 +132,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
         CauseKind::FailedStop => "a stop failed there",
         CauseKind::Failure => "an operation failed, and its on-fail setting bans the resource",
         CauseKind::HardError => "an operation failed there with an error that a retry can't fix",
-        CauseKind::FatalError => "an operation failed with an error that would occur on every node",
+        CauseKind::FatalError => "an operation failed with an error that bans the resource from all nodes",
         CauseKind::MaskedProbe => "its probe reported 'not installed' or 'invalid parameter' there",
         CauseKind::Removed => "it was removed from the configuration",
         CauseKind::ShutdownLock => "it is locked to a node that was shut down (shutdown-lock)",

@@ -99,7 +99,7 @@ impl Inquiry<'_> {
             }
         }
         let changes_configuration = |reason: &Reason| {
-            matches!(reason, Reason::Change { cause: Cause::Configuration { .. }, bearing: Bearing::Recent, .. })
+            matches!(reason, Reason::Change { cause: Cause::Configuration { .. }, bearing: Bearing::Recent | Bearing::Aside, .. })
         };
         if let Some(request) = self.now.marks.request.clone().filter(|_| !reasons.iter().any(changes_configuration)) {
             reasons.insert(0, Reason::Request(request));
@@ -225,6 +225,8 @@ impl Inquiry<'_> {
             }
             _ => false,
         };
+        let is_beside_the_plan =
+            || old.configuration().zip(self.new.configuration()).is_some_and(|(old, new)| trial.parts(old, new).is_empty());
         for cause in causes {
             let cause = match cause {
                 Cause::Node { node, change: NodeChange::Left } if fenced.contains(node.as_str()) => continue,
@@ -241,6 +243,10 @@ impl Inquiry<'_> {
                         continue;
                     }
                     Cause::Configuration { author: author.clone(), changes }
+                }
+                Cause::Configuration { .. } if !self.planned.is_empty() && is_beside_the_plan() => {
+                    reasons.push(Reason::Change { cause: cause.clone(), chains: Vec::new(), bearing: Bearing::Aside });
+                    continue;
                 }
                 other => other.clone(),
             };

@@ -72,6 +72,7 @@ impl Decisions {
             }
             text.extend(decisions.iter().map(|decision| decision.row(width, &time_text, &decision.to_line())));
         }
+        text.extend(super::past::loop_at_end(&self.transitions).map(|found| found.text(&time_text) + "\n"));
         text
     }
 

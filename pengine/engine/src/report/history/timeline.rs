@@ -22,10 +22,10 @@ use crate::model::Settings;
 /// Moments, each with the one that came before it and after it in the same partition of the cluster.
 #[derive(Debug, Clone)]
 pub struct Timeline {
-    places: Vec<Place>,
+    pub(super) places: Vec<Place>,
     /// The marks of all inputs. The input that creates a resource has no history of it yet, so only later ones tell what is private.
     pub(super) secrets: SecretNames,
-    log: ActionLog,
+    pub(super) log: ActionLog,
     /// The incident of each place. They are found when the first decision needs them.
     incidents: OnceLock<Vec<Arc<Incident>>>,
 }
@@ -39,7 +39,7 @@ pub(super) struct Place {
 }
 
 /// Returns the text of the input at a position of the timeline, if it can still be read.
-type Reader<'r> = &'r dyn Fn(usize) -> Option<String>;
+pub(super) type Reader<'r> = &'r dyn Fn(usize) -> Option<String>;
 
 impl Timeline {
     /// Links the moments of named inputs. The oldest comes first.
@@ -127,7 +127,7 @@ impl Timeline {
         numbers.into_iter().map(|number| Arc::clone(&incidents[number])).collect()
     }
 
-    fn course(&self, at: usize) -> Option<Course<'_, impl Iterator<Item = &Moment> + Clone>> {
+    pub(super) fn course(&self, at: usize) -> Option<Course<'_, impl Iterator<Item = &Moment> + Clone>> {
         let place = self.places.get(at)?;
         let after = |place: &&Place| self.places.get(place.after?);
         let (before, later) = (self.earlier(at).next(), successors(after(&place), after).map(|place| &place.moment));

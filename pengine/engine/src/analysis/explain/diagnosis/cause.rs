@@ -379,9 +379,8 @@ pub struct FailureNote {
     /// From when to when the logs may tell of its cause, in seconds since the epoch.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) span: Option<(i64, i64)>,
-    /// The node has seen that the service was gone while the operation ran into its timeout.
     #[cfg_attr(feature = "serde", serde(skip))]
-    pub(crate) has_waited_in_vain: bool,
+    pub(crate) signs: Box<super::suspicion::Signs>,
 }
 
 impl FailureNote {

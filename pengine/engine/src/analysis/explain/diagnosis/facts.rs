@@ -37,7 +37,7 @@ impl ExplainContext<'_, '_> {
             reason: entry.reason().map(str::to_owned),
             expires: at.filter(|_| timeout > 0).map(|at| at.saturating_add(timeout)),
             zone: run.cib.time_zone(),
-            has_waited_in_vain: false,
+            signs: Box::new(self.signs(failed, entry.is_probe())),
             execution,
             operation,
             at,

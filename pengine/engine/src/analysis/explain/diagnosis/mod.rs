@@ -8,6 +8,7 @@ mod edits;
 mod facts;
 #[cfg(feature = "check")]
 mod hints;
+mod levers;
 mod measure;
 mod neighbours;
 mod node;
@@ -15,6 +16,7 @@ mod observations;
 mod planned;
 mod remedy;
 mod spot;
+mod suspicion;
 mod tool;
 mod troubles;
 mod waits;
@@ -33,6 +35,7 @@ pub use edits::{NewConstraint, ValueList};
 pub(crate) use edits::{owner_named, set_value};
 #[cfg(feature = "check")]
 pub(crate) use hints::hints_about;
+pub(crate) use levers::Lever;
 pub use measure::{Condition, Measure};
 pub use node::{NodeDiagnosis, diagnose_node};
 pub(crate) use observations::Observation;
@@ -40,6 +43,7 @@ pub(crate) use observations::Observation;
 pub(crate) use observations::observations_about;
 pub use remedy::Remedy;
 pub(crate) use spot::Spot;
+pub(crate) use suspicion::Suspicion;
 pub use tool::Tool;
 pub(crate) use troubles::Troubles;
 #[cfg(feature = "check")]

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::super::context::ExplainContext;
-use super::{Chain, Fact, FailureNote, NodeEvent};
+use super::{Chain, Fact, FailureNote, Lever, NodeEvent, Suspicion};
 use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_state_attribute, state_reading};
 use crate::analysis::careful::{AvoidableLoss, Policy, is_of_pengined};
 use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
@@ -43,6 +43,10 @@ pub(crate) enum Observation {
     UnfitReplicas { resource: String, nodes: Vec<String>, alone: Option<String> },
     /// What the failure of a resource usually means.
     KnownFailure { resource: String, reading: &'static Reading },
+    /// The setting behind a change or a wait.
+    Lever(Lever),
+    /// These devices only cut a node off from its disks, and nothing resets it.
+    OnlyStorageFencing { devices: Vec<String> },
     /// A live migration has failed while its source was shutting down.
     MigrationAtShutdown { resource: String, node: String },
     /// The nodes, each with the online nodes that can fence it. `stopped` is the explained device, if it doesn't run and is still used.
@@ -80,12 +84,16 @@ impl ExplainContext<'_, '_> {
         let tops: BTreeSet<ResourceId> = concerned.into_iter().map(|at| cluster.top_of(at)).collect();
         found.extend(tops.into_iter().filter_map(|top| self.agent_state(top)));
         found.extend(self.unfit_replicas(resource));
+        found.extend(self.levers(resource, chains).into_iter().map(Observation::Lever));
         let down = Vec::from_iter(
             cluster.leaves(resource).into_iter().filter(|&leaf| cluster[leaf].assigned.is_none()).map(|leaf| &cluster[leaf].id),
         );
         found.extend(self.schedule.avoidable_loss(&down).map(Observation::Avoidable));
         if cluster[resource].fencing_device {
             let is_stopped = !cluster.is_active(resource);
+            found.extend(
+                cluster.node_order.iter().find(|&&node| !cluster[node].online).and_then(|&node| self.only_storage_fencing(node)),
+            );
             found.extend(self.fencers(&cluster.node_order, is_stopped.then(|| cluster[resource].xml_id.as_str())));
         }
         let mut distinct = Vec::new();
@@ -112,9 +120,17 @@ impl ExplainContext<'_, '_> {
             found.push(Observation::LostToken { node: node.name.clone(), may_be_daemon });
         }
         found.extend(self.absence(id).into_iter().chain(self.failed_devices(id)));
+        found.extend(self.levers_of_nodes(chains).map(Observation::Lever));
+        found.extend((!node.online || node.unclean).then(|| self.only_storage_fencing(id)).flatten());
         // The waits tell of a node that has to be fenced now.
         found.extend(self.fencers(&[id], None).filter(|_| node.online && !node.unclean));
         found
+    }
+
+    fn only_storage_fencing(&self, id: NodeId) -> Option<Observation> {
+        let setup = self.run.cluster.options.fencing_enabled.then(|| FenceSetup::read(self.run.cib, self.run.settings))?;
+        let devices = setup.ways(&self.run[id].name).into_iter().next().filter(|_| !self.run.cluster.options.have_watchdog)?;
+        devices.iter().all(|device| setup.unfences(device)).then_some(Observation::OnlyStorageFencing { devices })
     }
 
     fn absence(&self, id: NodeId) -> Option<Observation> {
@@ -165,6 +181,9 @@ impl ExplainContext<'_, '_> {
         if failure.operation == "migrate_to" && cluster.node_named(node).is_some_and(|node| cluster[node].shutting_down) {
             return Some(Observation::MigrationAtShutdown { resource: resource.to_owned(), node: node.to_owned() });
         }
+        if matches!(failure.suspicion(), Some(Suspicion::EarlyProbe { .. })) {
+            return None;
+        }
         let leaf = &cluster[*cluster.leaves(self.resource(resource).ok()?).first()?];
         let failed = Failed {
             class: leaf.meta("class")?,
@@ -198,7 +217,10 @@ impl ExplainContext<'_, '_> {
     fn unfit_replicas(&self, resource: ResourceId) -> Option<Observation> {
         let cluster = &self.run.cluster;
         let leaves = cluster.leaves(cluster.top_of(resource));
-        if !leaves.iter().any(|&leaf| cluster[leaf].role == Role::Promoted && cluster[leaf].next_role == Role::Promoted) {
+        let stays_primary = |&leaf: &ResourceId| {
+            [cluster[leaf].role, cluster[leaf].next_role] == [Role::Promoted; 2] && cluster[leaf].pending.is_none()
+        };
+        if !leaves.iter().any(stays_primary) {
             return None;
         }
         let is_own = |redundancy: &Redundancy| leaves.iter().any(|&leaf| cluster[leaf].xml_id == redundancy.resource);
@@ -256,6 +278,7 @@ pub(crate) fn observations_about(
     name: &str,
     chains: &[Chain],
 ) -> Vec<Observation> {
+    let settings = &super::super::context::with_causes(settings);
     let schedule = crate::analysis::careful::decide(cib, settings, Policy::of(cib));
     let context = ExplainContext::of(&schedule);
     context.resource(name).map(|resource| context.observations(resource, chains)).unwrap_or_default()

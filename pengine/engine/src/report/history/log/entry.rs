@@ -134,6 +134,9 @@ pub struct LoggedFencing {
     /// No device has done it: a person has confirmed that the node is off.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "std::ops::Not::not"))]
     pub confirmed: bool,
+    /// The program that has asked for it and its node, unless that was the scheduler.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
+    pub requester: Option<(String, String)>,
 }
 
 /// The execution status of an operation that has timed out (HIST-6).

@@ -1,0 +1,40 @@
+//! The saved inputs that an explanation looks back on.
+
+use pengine::history::{ActionLog, LogEvent};
+use pengine_host::pacemaker::Report;
+
+use super::super::input::Source;
+use super::super::output::{print_note, print_warning};
+use super::super::socket::SocketArg;
+use super::inputs::{file_time, with_logs};
+
+/// How far an explanation looks back in a running cluster, in seconds and in inputs. It plans for each of them again.
+const LONGEST: i64 = 30 * 86_400;
+const MOST: usize = 60;
+
+/// All inputs of a report, or those of a running cluster around the last time that a node was fenced or one of some primitives was
+/// stopped. They only add to an answer, so a problem with them is no error.
+pub(crate) fn recent_inputs(source: &Source, now: i64, names: &[&str]) -> Option<Report> {
+    let Source::RunningCluster { socket } = source else {
+        let read = Report::read(source.report()?);
+        return read
+            .inspect_err(|error| print_warning(format_args!("the saved inputs in {} can't be read: {error}", source.name())))
+            .ok();
+    };
+    let found = with_logs(&SocketArg::of(socket.clone()), Some(now.saturating_sub(LONGEST)), None);
+    let mut report =
+        found.inspect_err(|error| print_note(format_args!("earlier events are left out: {}", error.message))).ok()?;
+    let entries = report.action_logs.iter().flat_map(|(_, text)| ActionLog::parse(text));
+    let events = entries.filter(|entry| match &entry.event {
+        LogEvent::Fencing(fencing) => fencing.action != "on" && names.contains(&&*entry.node),
+        LogEvent::Operation(call) => {
+            matches!(&*call.operation, "stop" | "demote") && names.contains(&pengine::base_name(&call.resource))
+        }
+        _ => false,
+    });
+    // Without an action log, the newest inputs have to do.
+    let focus = events.map(|entry| entry.time).max().unwrap_or(now);
+    report.inputs.sort_by_key(|input| file_time(input).map_or(0, |time| time.abs_diff(focus)));
+    report.inputs.truncate(MOST);
+    Some(report)
+}

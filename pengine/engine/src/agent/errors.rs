@@ -1,0 +1,62 @@
+//! Errors in the output of agents and in logs that mean the same for any service.
+
+use super::Reading;
+
+/// Texts in lower case, and what a line with one of them shows. The first row that fits counts.
+const ERRORS: &[(&[&str], Reading)] = &[
+    (
+        &[
+            "sdk not found",
+            "no module named",
+            "modulenotfounderror",
+            "importerror",
+            "in @inc",
+            "error while loading shared libraries",
+        ],
+        Reading { meaning: "a library is missing", remedy: "install the one that the message names on each node" },
+    ),
+    (
+        &["command not found", "couldn't find command"],
+        Reading { meaning: "a program is missing", remedy: "install it on each node, or give its path in the parameters" },
+    ),
+    (
+        &["rpc_pipefs"],
+        Reading {
+            meaning: "the NFS daemons can't use rpc_pipefs",
+            remedy: "mount it again, and update the agent if it leaves that file system unmounted after a stop",
+        },
+    ),
+    (
+        &["avc:  denied", "avc: denied", "apparmor=\"denied\""],
+        Reading { meaning: "SELinux or AppArmor has denied an access", remedy: "correct the labels of the files, or the policy" },
+    ),
+    (
+        &["address already in use"],
+        Reading {
+            meaning: "another process has the port",
+            remedy: "find it with 'ss -tulpn', and make sure that only the cluster starts the service",
+        },
+    ),
+    (
+        &["cannot assign requested address"],
+        Reading {
+            meaning: "the service wants an address that the node doesn't have",
+            remedy: "correct that address, or start the service after it on the same node",
+        },
+    ),
+    (&["no space left"], Reading { meaning: "a file system is full", remedy: "make room there" }),
+    (
+        &["name or service not known", "failure in name resolution", "could not resolve host"],
+        Reading { meaning: "a host name can't be resolved", remedy: "correct the name, or the node's DNS or /etc/hosts" },
+    ),
+    (
+        &["certificate verify failed", "certificate has expired"],
+        Reading { meaning: "a certificate is not accepted", remedy: "renew it, or let the node trust its authority" },
+    ),
+];
+
+/// What a line that reports an error shows, if that is well known.
+pub(crate) fn error_reading(line: &str) -> Option<&'static Reading> {
+    let line = line.to_lowercase();
+    ERRORS.iter().find(|(texts, _)| texts.iter().any(|text| line.contains(text))).map(|(_, reading)| reading)
+}
