@@ -56,7 +56,8 @@ pub fn shape(line: &str) -> String {
 }
 
 fn weight(line: &str) -> u8 {
-    let line = line.to_lowercase();
+    // PostgreSQL writes this for a connection without a database.
+    let line = line.to_lowercase().replace("[unknown]", "");
     let has = |words: &[&str]| u8::from(words.iter().any(|word| line.contains(word)));
     if line.contains("warn") && has(&ALARMS) == 0 { has(&CAUSES) } else { 2 * has(&CAUSES) + has(&ALARMS) }
 }
@@ -100,4 +101,15 @@ pub fn clues(source: &ClueSource, lines: Vec<String>) -> Vec<Clue> {
 pub(super) fn likely_cause(clues: &[Clue]) -> Option<&Clue> {
     let causes = clues.iter().rev().filter(|clue| weight(&clue.text) > 1);
     causes.max_by_key(|clue| (clue.source != ClueSource::Agent, weight(&clue.text)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_prefix_of_a_line_is_no_cause() {
+        assert!(!is_alarming("[1695] replicator@[unknown] LOG:  standby is now a candidate"));
+        assert!(names_error("[1695] replicator@[unknown] FATAL:  password authentication failed"));
+    }
 }

@@ -81,7 +81,8 @@ class Fencings:
                     since < float(at) < until for at in commands
                 )
             case "manager_gone":
-                return any(run.end < until and run.result != "off" for run in find(node, "daemon", "runs", since, until))
+                ends = [run for run in find(node, "daemon", "runs", since, until) if run.end < until]
+                return any(run.result != "off" for run in ends) or bool(find(node, "daemon", "gets STOP", since, until))
             case "lost":
                 blows = [blow for blow in self.causes.blows(node, since, until) if not blow.what.startswith("fencing")]
                 blows += find(node, "link", "cut", since, until)

@@ -268,7 +268,7 @@ fn event_text(event: NodeEvent, nodes: &str, are_several: bool) -> String {
     let (is, has, it) = if are_several { ("are", "have", "they") } else { ("is", "has", "it") };
     match event {
         NodeEvent::Lost => format!("{nodes} {is} lost: {it} {has} left the cluster without a graceful shutdown"),
-        NodeEvent::ManagerGone => format!("the cluster manager on {nodes} has exited without a graceful shutdown"),
+        NodeEvent::ManagerGone => format!("the cluster manager on {nodes} has exited without a graceful shutdown, or hangs"),
         NodeEvent::NeverSeen => format!("the cluster has not seen {nodes} yet, so any resource could be running there"),
         NodeEvent::LeftWithResources => format!("{nodes} {is} offline, and resources were left running there"),
         NodeEvent::JoinTimedOut => format!("{nodes} {has} not joined the cluster in time (node-pending-timeout)"),

@@ -156,7 +156,7 @@ impl PastFencing {
                      repair the cluster network: otherwise each side fences the other whenever it starts"
                 )),
                 Fact::Node { node, event: NodeEvent::ManagerGone } => {
-                    advice.push(format!("find out in the journal of {node} why its cluster manager has exited"));
+                    advice.push(format!("find out in the journal of {node} why its cluster manager has exited or hung"));
                 }
                 _ => {}
             }
