@@ -7,13 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::agent::{is_kept_by_agent, is_setting_of_agent};
 use crate::analysis::check::is_option;
-use crate::analysis::explain::DRBD_CONSTRAINT;
+use crate::analysis::live_settings::guards_data;
 use crate::cib::edit::{OPTIONS_SET, Sets, is_resource, pairs_named};
 use crate::cib::{ConfiguredResource, EditableCib, ElementId, ElementRef};
 use crate::read::history::matching::base_name;
-
-/// How the id of the ban begins under which a former PostgreSQL primary is rewound.
-const REJOIN_BAN: &str = "pengine-rejoin-";
 
 /// A permanent attribute of a node, or a cluster property.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -121,11 +118,6 @@ impl AgentRecords {
         }
         notes
     }
-}
-
-/// Whether the location constraint with this id keeps outdated or half-repaired data from being used.
-pub(super) fn guards_data(id: &str) -> bool {
-    id.starts_with(DRBD_CONSTRAINT) || id.starts_with(REJOIN_BAN)
 }
 
 fn guards(cib: &EditableCib) -> BTreeMap<&str, ElementRef<'_>> {

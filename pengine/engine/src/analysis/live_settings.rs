@@ -2,12 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::agent_records::guards_data;
+use super::explain::DRBD_CONSTRAINT;
 use crate::cib::edit::{MoveKind, Sets, is_resource};
 use crate::cib::{EditableCib, ElementId, ElementRef, parse_bool};
 
 /// Our own commands begin the names of their attributes and constraints with this.
 const OWN: &str = "pengine-";
+/// How the id of the ban begins under which a former PostgreSQL primary is rewound.
+const REJOIN_BAN: &str = "pengine-rejoin-";
 const OPTIONS: [&str; 7] = [
     "maintenance-mode",
     "stop-all-resources",
@@ -123,6 +125,11 @@ fn add_pair(new: &mut EditableCib, owner: &Owner, element: ElementId, name: &str
     if let Some((added, id)) = added.zip(live.id().filter(|id| id.starts_with(OWN))) {
         new.tree_mut().set(added, "id", id);
     }
+}
+
+/// Whether the location constraint with this id keeps outdated or half-repaired data from being used.
+pub(super) fn guards_data(id: &str) -> bool {
+    id.starts_with(DRBD_CONSTRAINT) || id.starts_with(REJOIN_BAN)
 }
 
 /// Moves and bans, and the constraints that keep outdated data from being used.
