@@ -5,6 +5,7 @@ use super::symptoms::Symptom;
 use super::{Departure, PastChange, PastFencing, Repetition};
 use crate::agent::error_reading;
 use crate::analysis::explain::{Effect, Fact, NodeEvent, Observation, Tool};
+use crate::report::document::{PlannedAction, Verb};
 use crate::report::explain::{chain_passages, confirm_off, for_failure};
 use crate::report::passage::{Passage, PassageKind};
 
@@ -26,8 +27,12 @@ impl PastChange {
     #[must_use]
     pub fn passages(&self, clock: Clock<'_>, evidence: Vec<Passage>, told: &[Passage]) -> Vec<Passage> {
         let Self { resource, decision, .. } = self;
+        let is_live = decision
+            .changes()
+            .all(|change| matches!(&change.action, PlannedAction::Resource(planned) if planned.action == Verb::Migrate));
+        let verb = if is_live { "migrated" } else { "interrupted" };
         let headline = format!(
-            "{resource} was last interrupted at {} (saved input {}): {}.",
+            "{resource} was last {verb} at {} (saved input {}): {}.",
             clock(decision.time),
             decision.input,
             decision.to_line()
