@@ -62,7 +62,9 @@ step_machines() {
 
 step_vms() {
   install_services
-  install_packages qemu-system-x86 qemu-utils cpio e2fsprogs
+  # The emulator removes a qemu-utils from the backports, so it comes first.
+  install_packages qemu-system-x86
+  install_packages qemu-utils cpio e2fsprogs
   if [ "$(id -u)" != 0 ] || ! has_dpkg || ! command -v qemu-system-x86_64 >/dev/null || ! command -v debootstrap >/dev/null; then
     skip "virtual machines need root, dpkg, qemu and debootstrap"
     return
