@@ -132,3 +132,30 @@ fn a_load_neither_lifts_nor_brings_back_a_ban_that_guards_data() {
         assert!(!cluster.text("configure show").contains(id));
     }
 }
+
+#[test]
+fn a_ban_that_guards_data_follows_a_renamed_resource() {
+    let file = |clone: &str, primitive: &str, disk: &str| {
+        format!(
+            "node 1: a\nnode 2: b\nprimitive {primitive} ocf:site:Mirror params disk={disk}\n\
+             clone {clone} {primitive} meta promotable=true\nproperty fencing-enabled=false\n"
+        )
+    };
+    for command in ["configure load replace", "configure load push", "configure apply --yes"] {
+        let cluster = Cluster::of(&file("dbs", "db", "r0"));
+        cluster.text("configure location drbd-fence-by-handler-r0-dbs dbs role=Promoted -inf: a");
+        cluster.text("configure location pengine-rejoin-db-a dbs -inf: a");
+        let load = |text: String| {
+            fs::write(path(&cluster, "renamed.crm"), text).unwrap();
+            cluster.text(&format!("{command} {} --force", path(&cluster, "renamed.crm")));
+            cluster.text("configure show")
+        };
+        for (clone, primitive) in [("mirrors", "db"), ("disks", "disk")] {
+            let shown = load(file(clone, primitive, "r0"));
+            assert!(shown.contains(&format!("drbd-fence-by-handler-r0-{clone} {clone} ")), "{command}: {shown}");
+            assert!(shown.contains(&format!("pengine-rejoin-db-a {clone} ")), "{command}: {shown}");
+            assert_eq!(shown.matches("location ").count(), 2, "{command}: {shown}");
+        }
+        assert!(!load(file("others", "other", "r1")).contains("location "), "{command}");
+    }
+}

@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::agent::{is_kept_by_agent, is_setting_of_agent};
 use crate::analysis::check::is_option;
-use crate::analysis::live_settings::guards_data;
-use crate::cib::edit::{OPTIONS_SET, Sets, is_resource, pairs_named};
+use crate::analysis::data_guards::{differing_guards, guards, remove_guards, restore_guards};
+use crate::cib::edit::{OPTIONS_SET, Sets, pairs_named};
 use crate::cib::{ConfiguredResource, EditableCib, ElementId, ElementRef};
 use crate::read::history::matching::base_name;
 
@@ -50,8 +50,7 @@ impl AgentRecords {
         for record in &records.kept {
             restore(new, record, live_pairs.get(record).copied());
         }
-        let live_guards = guards(live);
-        records.guards.iter().for_each(|id| restore_guard(new, id, live_guards.get(id.as_str()).copied()));
+        restore_guards(live, new, &records.guards);
         records
     }
 
@@ -71,7 +70,7 @@ impl AgentRecords {
         let records = Vec::from_iter(pairs(cib).into_keys().filter(|record| agents.own(&record.name)));
         records.iter().for_each(|record| restore(cib, record, None));
         let guards = Vec::from_iter(guards(cib).into_keys().map(str::to_owned));
-        guards.iter().for_each(|id| restore_guard(cib, id, None));
+        remove_guards(cib, &guards);
         let removed = Vec::from_iter((!records.is_empty()).then(|| list(&records)).into_iter().chain(guards));
         (!removed.is_empty()).then(|| removed.join(", "))
     }
@@ -111,45 +110,12 @@ impl AgentRecords {
         }
         if !self.guards.is_empty() {
             notes.push(format!(
-                "a load doesn't add, change or remove {}, because such a constraint keeps outdated data from being used. To remove \
-                 one, use 'pengine configure delete'",
+                "a load doesn't add or lift {}, because such a constraint keeps outdated data from being used. It follows a renamed \
+                 resource. To remove one, use 'pengine configure delete'",
                 self.guards.join(", ")
             ));
         }
         notes
-    }
-}
-
-fn guards(cib: &EditableCib) -> BTreeMap<&str, ElementRef<'_>> {
-    let locations = cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_location"));
-    locations.filter_map(|location| Some((location.id().filter(|id| guards_data(id))?, location))).collect()
-}
-
-/// A guard comes and goes with its resource, so only those of resources in both configurations count.
-fn differing_guards(live: &EditableCib, new: &EditableCib) -> Vec<String> {
-    let has_resource = |cib: &EditableCib, guard: ElementRef<'_>| {
-        let mut elements = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-        elements.any(|element| is_resource(element.name()) && element.id() == guard.attr("rsc"))
-    };
-    let (old_guards, new_guards) = (guards(live), guards(new));
-    let mut differing = BTreeSet::new();
-    for (&id, &guard) in old_guards.iter().chain(&new_guards) {
-        let is_same = old_guards.get(id).zip(new_guards.get(id)).is_some_and(|(old, new)| old.is_same_as(*new));
-        if !is_same && has_resource(live, guard) && has_resource(new, guard) {
-            differing.insert(id.to_owned());
-        }
-    }
-    Vec::from_iter(differing)
-}
-
-fn restore_guard(new: &mut EditableCib, id: &str, live: Option<ElementRef<'_>>) {
-    let loaded = guards(new).get(id).map(|guard| guard.element_id());
-    if let Some(loaded) = loaded {
-        new.tree_mut().remove(loaded);
-    }
-    if let Some(live) = live {
-        let section = new.section_mut("constraints");
-        new.tree_mut().add_copy(Some(section), live);
     }
 }
 

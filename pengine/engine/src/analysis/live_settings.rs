@@ -132,9 +132,9 @@ pub(super) fn guards_data(id: &str) -> bool {
     id.starts_with(DRBD_CONSTRAINT) || id.starts_with(REJOIN_BAN)
 }
 
-/// Moves and bans, and the constraints that keep outdated data from being used.
+/// Moves and bans. Those that guard data are kept with the records of agents.
 fn temporary_constraints(cib: &EditableCib) -> Vec<(String, ElementId)> {
-    let is_temporary = |id: &&str| MoveKind::of_id(id).is_some() || id.starts_with(OWN) || guards_data(id);
+    let is_temporary = |id: &&str| MoveKind::of_id(id).is_some() || id.starts_with(OWN) && !guards_data(id);
     let locations = cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_location"));
     locations.filter_map(|location| Some((location.id().filter(is_temporary)?.to_owned(), location.element_id()))).collect()
 }

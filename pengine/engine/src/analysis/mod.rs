@@ -9,6 +9,8 @@ pub mod careful;
 #[cfg(feature = "check")]
 pub mod check;
 pub mod comparison;
+#[cfg(feature = "check")]
+mod data_guards;
 pub mod departure;
 pub mod digests;
 pub mod explain;
