@@ -51,6 +51,22 @@ fn a_failed_fencing_has_the_error_of_its_agent() {
 }
 
 #[test]
+fn the_advice_on_a_failed_fencing_follows_the_device_and_not_the_node() {
+    let (node, fencer) = ("2026-06-01T03:00:10Z elm kernel:", "2026-06-01T03:00:20Z oak pacemaker-fenced[9]:");
+    for (of_node, of_agent, result, parts) in [
+        ("Kernel panic - not syncing", "Failed: plug is not available", "Error", ["had crashed", "pcmk_host_map"]),
+        ("eth1: NIC Link is Down", "", "Timer expired", ["lost its link", "fenced:\n  * the fence device hasn't answered"]),
+        ("I/O error, dev sdb", "", "Error", ["dev sdb", "fenced:\n  * fix the error of the fence device"]),
+    ] {
+        let log = format!(
+            "{node} {of_node}\n{fencer} fence_pdu[5] stderr: [ {of_agent} ]\n\
+             {fencer} Operation 'reboot' targeting elm by oak for pacemaker-controld.3@oak: {result}\n"
+        );
+        assert_from_log(&log, &parts);
+    }
+}
+
+#[test]
 fn a_log_alone_shows_a_failed_stop_and_a_fence_race() {
     let lost = "corosync[9]: [TOTEM ] A processor failed, forming new configuration.";
     let decision = "Jun  1 03:00:10 oak pengine[9]: warning: Node elm will be fenced because of a reason";
@@ -91,4 +107,12 @@ fn a_move_back_and_the_restart_after_it_have_their_settings() {
     let (db, web) = (cluster.text("explain db"), cluster.text("explain web"));
     assert!(db.contains("move db from b to a") && db.contains("resource-stickiness above 50"), "{db}");
     assert!(web.contains("restart web on b") && web.contains("'db-first' is mandatory"), "{web}");
+}
+
+#[test]
+fn a_silent_ping_target_comes_before_the_removal_of_its_rule() {
+    let cluster = Cluster::of(&format!("{CONFIGURATION}location connected db rule -inf: pingd lt 1"));
+    ["a", "b"].into_iter().for_each(|node| drop(cluster.text(&format!("node attribute set {node} pingd=0 --force --wait"))));
+    let text = cluster.text("explain db");
+    assert!(text.contains("helps:\n  * where pingd is 0, no host"), "{text}");
 }

@@ -106,10 +106,12 @@ fn result_in(text: &str) -> Option<(&str, LoggedFencing)> {
     let origin = origin.rsplit_once('.').filter(is_id).map_or(origin, |(node, _)| node);
     let result = result.split(" | ").next()?;
     let is_done = result.starts_with("OK");
+    let has_timed_out = ["timer expired", "timed out"].iter().any(|words| result.to_lowercase().contains(words));
+    let failure = if has_timed_out { Ending::TimedOut } else { Ending::Failed };
     let fencing = LoggedFencing {
         action: action.trim_matches('\'').to_owned(),
         caller: caller.filter(|caller| !caller.starts_with('<')).map(str::to_owned),
-        result: if is_done { Ending::Done } else { Ending::Failed },
+        result: if is_done { Ending::Done } else { failure },
         reason: (!is_done).then(|| result.to_owned()),
         requester: (!OWN_CLIENTS.contains(&program)).then(|| (program.to_owned(), origin.to_owned())),
         ..LoggedFencing::default()

@@ -32,6 +32,8 @@ const MOST_QUARTERS: i64 = 56;
 const CLUSTER: [&str; 10] = ["pacemaker", "pengine", "corosync", "crm", "cib", "attrd", "stonith", "lrmd", "pcs", "sbd"];
 /// How Pacemaker introduces what an agent has printed.
 const AGENT_OUTPUT: [&str; 3] = ["stderr", "error output", "output ["];
+/// Routine events that may take away what a monitor looks for.
+const DISTURBANCES: [&str; 4] = ["state change: activated", "Link is Down", "Starting logrotate", "Starting apt-daily-upgrade"];
 
 /// A failure with the time that matters for it.
 struct Failure<'f> {
@@ -177,7 +179,9 @@ impl Failure<'_> {
                 let is_named = self.is_named_in(line.text) || self.fence_agent.is_some_and(|agent| line.text.contains(agent));
                 is_named && AGENT_OUTPUT.iter().any(|mark| line.text.contains(mark))
             }
-            None => is_alarming(line.text),
+            None => {
+                is_alarming(line.text) || self.operation == "monitor" && DISTURBANCES.iter().any(|mark| line.text.contains(mark))
+            }
         }
     }
 }

@@ -10,7 +10,9 @@ const LONGEST: usize = 300;
 const RECENT: usize = 256;
 
 /// Words that name what is wrong.
-const CAUSES: [&str; 34] = [
+const CAUSES: [&str; 36] = [
+    "i/o error",
+    "failing path",
     "no module",
     "not known",
     "name resolution",

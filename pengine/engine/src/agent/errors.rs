@@ -53,6 +53,34 @@ const ERRORS: &[(&[&str], Reading)] = &[
         &["certificate verify failed", "certificate has expired"],
         Reading { meaning: "a certificate is not accepted", remedy: "renew it, or let the node trust its authority" },
     ),
+    (
+        &["target is busy", "device is busy"],
+        Reading {
+            meaning: "something still uses the file system",
+            remedy: "find it with 'fuser -vm' and 'findmnt -R', and let the cluster stop it before the file system",
+        },
+    ),
+    (
+        &["i/o error, dev", "i/o error on dev", "failing path"],
+        Reading {
+            meaning: "a disk of the node has reported errors",
+            remedy: "if the resource uses it, check the disk and its paths",
+        },
+    ),
+    (
+        &["plug is not available"],
+        Reading {
+            meaning: "the device doesn't find the node under that name, or can't read its state",
+            remedy: "run the agent with '--action list', and map the nodes to these names with pcmk_host_map",
+        },
+    ),
+    (
+        &["connect/login to fencing device"],
+        Reading {
+            meaning: "it can't reach the device or log in",
+            remedy: "check the address, the account and the certificate, from each node",
+        },
+    ),
 ];
 
 /// What a line that reports an error shows, if that is well known.

@@ -79,8 +79,19 @@ pub(in crate::report) fn for_failure(resource: &str, node: &str, failure: &Failu
 
 fn for_fact(fact: &Fact, troubles: &Troubles, tool: Tool) -> Vec<String> {
     match fact {
-        Fact::Failure { resource, node, is_over: true, .. } => {
-            vec![format!("to clean up the old failure: {}", cleanup(tool, resource, node))]
+        Fact::Failure { resource, node, failure, is_over: true, .. } => {
+            let repair =
+                for_failure(resource, node, failure).filter(|_| matches!(failure.suspicion(), Some(Suspicion::Known(_))));
+            repair.into_iter().chain([format!("to clean up the old failure: {}", cleanup(tool, resource, node))]).collect()
+        }
+        Fact::Location { by, .. } if by.score.is_negative() => {
+            let silent = by.tests.iter().find(|test| test.attribute.starts_with("ping") && test.actual.as_deref() == Some("0"));
+            Vec::from_iter(silent.map(|test| {
+                format!(
+                    "where {} is 0, no host in the host_list of the ping resource answers: check the network there, and these hosts",
+                    test.attribute
+                )
+            }))
         }
         Fact::Failure { resource, failure, .. } if failure.timeout_ms.is_some() && troubles.connections.contains(resource) => {
             vec![format!(

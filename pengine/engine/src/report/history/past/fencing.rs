@@ -212,8 +212,9 @@ impl Timeline {
         }
         let trigger = (causes.is_empty() && record.requester.is_none()).then(|| self.trigger(node, since, *began)).flatten();
         let decided = demand.map(|demand| demand.moment.time).or(trigger.map(LogEntry::end)).unwrap_or(*began);
-        let failed =
-            earlier.iter().filter(|attempt| attempt.ended >= decided.max(since) && attempt.record.result == Ending::Failed);
+        let failed = earlier.iter().filter(|attempt| {
+            attempt.ended >= decided.max(since) && matches!(attempt.record.result, Ending::Failed | Ending::TimedOut)
+        });
         Some(PastFencing {
             node: node.to_owned(),
             time: *ended,

@@ -32,9 +32,11 @@ pub(super) enum Symptom {
     Paused,
     SbdLostDisks,
     CorosyncExited,
+    KernelCrashed,
     /// It was still running, and has lost the others, too.
     CutOff,
     KernelHung,
+    LinkDown,
 }
 
 /// When a line is worth showing.
@@ -72,7 +74,8 @@ const KINDS: &[Kind] = &[
         Topic::Always,
         Some(Symptom::CorosyncExited),
     ),
-    (&["kernel"], &["lockup", "blocked for more than", "panic"], Topic::Always, Some(Symptom::KernelHung)),
+    (&["kernel"], &["kernel panic"], Topic::Always, Some(Symptom::KernelCrashed)),
+    (&["kernel"], &["lockup", "blocked for more than"], Topic::Always, Some(Symptom::KernelHung)),
     (ANY, ANNOUNCEMENTS, Topic::Request, None),
     (
         &["_stop_0", "stop operation", "op stop", "stop of"],
@@ -82,13 +85,14 @@ const KINDS: &[Kind] = &[
     ),
     (&[")["], &["error:"], Topic::Operation, None),
     (&[" fence_", "/fence_"], &["stderr", "error", "failed", "unable", "timed out"], Topic::Always, None),
-    (&["sbd"], &["warn", "error", "emerg", "crit", "received command", "rebooting"], Topic::Always, None),
+    (&["sbd"], &["warn", "error", "emerg", "crit", "received command", "rebooting", "messaging delay"], Topic::Always, None),
     (ANY, &["allegedly just fenced", "had fatal failure"], Topic::Always, None),
     (&["fence"], &["wants to fence", "fence request", "giving up"], Topic::Request, None),
     (&["totem"], &["processor failed", "failed to receive the leave message"], Topic::Membership, Some(Symptom::CutOff)),
     (&["totem"], &["token has not been received"], Topic::Membership, Some(Symptom::CutOff)),
     (&["totem", "knet"], &["retransmit list", "faulty", "has no active links"], Topic::Membership, None),
-    (&["kernel"], &["link is down", "i/o error", "reservation conflict"], Topic::Always, None),
+    (&["kernel"], &["link is down"], Topic::Always, Some(Symptom::LinkDown)),
+    (&["kernel"], &["i/o error", "failing path", "reservation conflict"], Topic::Always, None),
     (
         &["pacemaker", "pengined"],
         &["high cpu load", "main process exited", "self-fenc", "no fence device", "delaying '"],

@@ -84,10 +84,20 @@ impl PastFencing {
         passages.extend(Passage::list("The logs have these lines from that time", lines));
         let (finding, remedy) = self.symptom.map(|symptom| symptom_text(symptom, &self.node)).unzip();
         passages.extend(finding.map(sequel));
-        let mut advice = Vec::from_iter(remedy.map(str::to_owned));
-        advice.extend(self.advice(tool));
-        advice.retain(|text| told.iter().flat_map(|passage| &passage.items).all(|item| item.to_string() != *text));
-        passages.extend(Passage::list(if self.has_failed() { "To get the node fenced" } else { "To prevent that" }, advice));
+        let mut prevention = Vec::from_iter(remedy.map(str::to_owned).into_iter().chain(self.advice(tool)));
+        let mut repair = Vec::from_iter(self.advice_on_device());
+        if self.has_failed() {
+            let (node, command) = (&self.node, confirm_off(tool, &self.node));
+            repair
+                .push(format!("if {node} is still unclean, and only after you have verified that it is powered off: {command}"));
+        } else {
+            prevention.append(&mut repair);
+        }
+        let for_next_time = if self.has_failed() { "For the future" } else { "To prevent that" };
+        for (title, mut advice) in [("To get the node fenced", repair), (for_next_time, prevention)] {
+            advice.retain(|text| told.iter().flat_map(|passage| &passage.items).all(|item| item.to_string() != *text));
+            passages.extend(Passage::list(title, advice));
+        }
         passages
     }
 
@@ -169,19 +179,21 @@ impl PastFencing {
         if self.was_lost() && self.symptom.is_none() {
             advice.extend(Observation::LostToken { node: self.node.clone(), may_be_daemon: tool == Tool::Pengine }.advice(tool));
         }
-        if self.has_failed() || !self.failed_attempts.is_empty() {
-            let mut errors = self.attempt.reason.iter().chain(self.lines.iter().map(|line| &line.text));
-            advice.push(errors.find_map(|line| error_reading(line)).map_or_else(
-                || "fix the error of the fence device, and test it. No resource fails over until a fencing succeeds".to_owned(),
-                |reading| format!("the fence agent fails because {}: {}", reading.meaning, reading.remedy),
-            ));
-        }
-        if self.has_failed() {
-            let (node, command) = (&self.node, confirm_off(tool, &self.node));
-            advice
-                .push(format!("if {node} is still unclean, and only after you have verified that it is powered off: {command}"));
-        }
         advice
+    }
+
+    fn advice_on_device(&self) -> Option<String> {
+        let failed = if self.has_failed() { &self.attempt } else { self.failed_attempts.last()? };
+        let of_agent = self.lines.iter().map(|line| &line.text).filter(|text| text.contains("fence_"));
+        Some(match failed.reason.iter().chain(of_agent).find_map(|line| error_reading(line)) {
+            Some(reading) => format!("the fence agent fails because {}: {}", reading.meaning, reading.remedy),
+            None if failed.result == Ending::TimedOut => {
+                "the fence device hasn't answered in time. Test whether it can be reached; if it is only slow, raise stonith-timeout. \
+                 For sbd, that must be longer than msgwait"
+                    .to_owned()
+            }
+            None => "fix the error of the fence device, and test it. No resource fails over until a fencing succeeds".to_owned(),
+        })
     }
 }
 
@@ -218,6 +230,13 @@ fn symptom_text(symptom: Symptom, node: &str) -> (String, &'static str) {
             format!("{node} was still running, and its corosync lost contact, too. That points to the cluster network."),
             "check the links and the firewall, add a second link, and raise corosync's token timeout if short outages are normal. \
              With two nodes, a fencing delay decides which one survives",
+        ),
+        Symptom::KernelCrashed => {
+            (format!("The kernel of {node} had crashed."), "read the trace of the panic, and set up kdump to keep the next one")
+        }
+        Symptom::LinkDown => (
+            format!("A network interface of {node} had lost its link."),
+            "if corosync uses that interface, check its cable and switch port, and add a second link",
         ),
         Symptom::KernelHung => {
             (format!("The kernel of {node} had reported a hang."), "check the node's storage and drivers, and set up kdump")
