@@ -3,6 +3,7 @@
 use std::fs;
 
 use crate::practice::Cluster;
+use crate::verdicts::expect;
 
 const CONFIGURATION: &str = "\
 node 1: a attributes master-db=1001 db-data-status=LATEST db-gtid=7 rack=1 db-zone=east
@@ -158,4 +159,20 @@ fn a_ban_that_guards_data_follows_a_renamed_resource() {
         }
         assert!(!load(file("others", "other", "r1")).contains("location "), "{command}");
     }
+}
+
+#[test]
+fn only_its_own_deletion_lifts_a_ban_that_guards_data() {
+    let cluster = after_failover();
+    cluster.text("property batch-limit=5");
+    cluster.text("configure location drbd-fence-by-handler-r0-dbs dbs role=Promoted -inf: a");
+    cluster.text("configure undo --yes");
+    cluster.text("configure rename dbs mirrors");
+    fs::write(path(&cluster, "empty.crm"), "node 1: a\nnode 2: b\nproperty fencing-enabled=false").unwrap();
+    let load = format!("configure load replace {}", path(&cluster, "empty.crm"));
+    for command in ["configure delete mirrors", "resource delete db", &load] {
+        expect(&cluster, command, 1, "also lifts drbd-fence-by-handler-r0-mirrors");
+    }
+    cluster.text("configure delete drbd-fence-by-handler-r0-mirrors");
+    cluster.text(&load);
 }

@@ -81,8 +81,12 @@ impl Entry {
     pub fn may_be_of_agent(&self) -> bool {
         // Unlike a file, the log knows the program. So it also protects the node attributes whose names tell nothing.
         let is_of_node = self.changes.iter().any(|change| change.element.starts_with("node "));
-        self.program.as_deref() == Some("crm_attribute")
-            && (is_of_node || !AgentRecords::between(&self.before, &self.after).is_empty())
+        let records = || AgentRecords::between(&self.before, &self.after);
+        match self.program.as_deref() {
+            Some("crm_attribute") => is_of_node || !records().is_empty(),
+            // DRBD's handler and the rewind use the same programs as people do.
+            _ => self.changes.len() == 1 && records().has_guard(),
+        }
     }
 
     /// What it did, as a sentence without subject.

@@ -21,15 +21,15 @@ mod schedule;
 pub mod transition;
 
 #[cfg(feature = "check")]
-#[doc(hidden)]
-pub use analysis::agent_records::AgentRecords;
-#[cfg(feature = "check")]
 pub use analysis::check;
 pub use analysis::fence_devices::FenceDevice;
 #[doc(hidden)]
 pub use analysis::fencing;
 #[doc(hidden)]
 pub use analysis::membership::has_no_coordinator;
+#[cfg(feature = "check")]
+#[doc(hidden)]
+pub use analysis::{agent_records::AgentRecords, data_guards::guards_of_removed};
 pub use analysis::{audit, comparison, explain, interruption, record};
 #[doc(hidden)]
 pub use analysis::{

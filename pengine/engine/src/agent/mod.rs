@@ -8,6 +8,7 @@ mod attributes;
 #[cfg(feature = "check")]
 mod check;
 mod connection;
+mod drbd;
 mod errors;
 mod failures;
 mod metadata;
@@ -26,6 +27,9 @@ pub use attributes::AgentAttribute;
 pub use check::{AgentFinding, check};
 #[doc(hidden)]
 pub use connection::is_connection_agent;
+pub(crate) use drbd::DRBD_CONSTRAINT;
+#[cfg(feature = "check")]
+pub(crate) use drbd::drbd_constraint_stem;
 pub(crate) use errors::error_reading;
 #[cfg(feature = "configure")]
 pub(crate) use failures::slowness_reading;

@@ -90,6 +90,12 @@ impl AgentRecords {
         self.kept.is_empty() && self.taken.is_empty() && self.guards.is_empty()
     }
 
+    /// Whether they differ in a constraint that guards data.
+    #[must_use]
+    pub fn has_guard(&self) -> bool {
+        !self.guards.is_empty()
+    }
+
     /// What the user should know about a load.
     #[must_use]
     pub fn notes(&self) -> Vec<String> {

@@ -1,17 +1,30 @@
 //! The location constraints that keep outdated or half-repaired data from being used (LANG-12a).
 //!
-//! Such a guard belongs to the data, so it follows its resource to a new name, and only goes when the resource goes.
+//! Such a guard belongs to the data, so it follows its resource to a new name. The data outlast even the removal of the resource.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::explain::DRBD_CONSTRAINT;
 use super::live_settings::guards_data;
+use crate::agent::drbd_constraint_stem;
 use crate::cib::edit::is_resource;
 use crate::cib::{ConfiguredResource, EditableCib, ElementRef};
 
 pub(super) fn guards(cib: &EditableCib) -> BTreeMap<&str, ElementRef<'_>> {
-    let locations = cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_location"));
+    guards_in(cib.root())
+}
+
+fn guards_in(root: ElementRef<'_>) -> BTreeMap<&str, ElementRef<'_>> {
+    let locations = section(root, "constraints").into_iter().flat_map(|all| all.children_named("rsc_location"));
     locations.filter_map(|location| Some((location.id().filter(|id| guards_data(id))?, location))).collect()
+}
+
+/// The guards that a change of a CIB removes together with their resources, as the ids of both.
+#[must_use]
+pub fn guards_of_removed<'c>(before: ElementRef<'c>, after: ElementRef<'_>) -> Vec<(&'c str, &'c str)> {
+    let kept = BTreeSet::from_iter(guards_in(after).into_iter().map(|(id, guard)| stem(guard).unwrap_or(id)));
+    let lifted = guards_in(before).into_iter().filter(|&(id, guard)| !kept.contains(stem(guard).unwrap_or(id)));
+    let named = lifted.filter_map(|(id, guard)| Some((id, guard.attr("rsc")?)));
+    named.filter(|&(_, name)| resource(after, Some(name)).is_none()).collect()
 }
 
 /// The ids of the guards that a new configuration would add, change or lift, for resources that both configurations have.
@@ -39,32 +52,35 @@ pub(super) fn remove_guards(cib: &mut EditableCib, ids: &[String]) {
 pub(super) fn restore_guards(live: &EditableCib, new: &mut EditableCib, ids: &[String]) {
     remove_guards(new, ids);
     let live_guards = guards(live);
-    for (&id, &guard) in ids.iter().filter_map(|id| live_guards.get_key_value(id.as_str())) {
+    for &guard in ids.iter().filter_map(|id| live_guards.get(id.as_str())) {
         let Some(resource) = counterpart(guard, live, new).map(str::to_owned) else { continue };
         let section = new.section_mut("constraints");
         let copy = new.tree_mut().add_copy(Some(section), guard);
         new.tree_mut().set(copy, "rsc", &resource);
-        // When the replica has caught up, DRBD's handler removes the constraint whose id ends with the present name of the clone.
-        let stem = guard.attr("rsc").and_then(|former| id.strip_suffix(former)?.strip_suffix('-'));
-        if let Some(stem) = stem.filter(|stem| stem.starts_with(DRBD_CONSTRAINT)) {
-            new.tree_mut().set(copy, "id", &format!("{stem}-{resource}"));
+        if let Some(stem) = stem(guard) {
+            new.tree_mut().set(copy, "id", &format!("{stem}{resource}"));
         }
     }
 }
 
+fn stem(guard: ElementRef<'_>) -> Option<&str> {
+    drbd_constraint_stem(guard.id()?, guard.attr("rsc")?)
+}
+
 /// The resource of another configuration that has the data of a guard.
 fn counterpart<'o>(guard: ElementRef<'_>, own: &EditableCib, other: &'o EditableCib) -> Option<&'o str> {
-    let name = guard.attr("rsc");
+    let (name, own, other) = (guard.attr("rsc"), own.root(), other.root());
+    let guarded = resource(own, name)?;
     let find = |primitive: ElementRef<'_>| {
         let is_renamed = |at: &ElementRef<'_>| is_same_service(primitive, *at) && resource(own, at.id()).is_none();
         resource(other, primitive.id()).or_else(|| resources(other).find(is_renamed))
     };
-    let members = resource(own, name)?.descendants().filter(|at| at.name() == "primitive").filter_map(find);
-    let wholes = Vec::from_iter(members.flat_map(ElementRef::ancestry).filter(|at| is_resource(at.name())));
-    let is_top = |at: &&ElementRef<'_>| at.parent().is_some_and(|parent| parent.name() == "resources");
+    let is_top = |at: ElementRef<'_>| at.parent().is_some_and(|parent| parent.name() == "resources");
+    let members = guarded.descendants().filter(|at| at.name() == "primitive").filter_map(find);
+    let wholes = members.flat_map(ElementRef::ancestry).filter(|&at| is_top(at) || at.id() == name && !is_top(guarded));
     // If the members part ways, the one that is still replicated has the data.
-    let renamed = || wholes.iter().filter(is_top).min_by_key(|at| matches!(at.name(), "primitive" | "group"));
-    wholes.iter().find(|at| at.id() == name).or_else(renamed).copied().or_else(|| resource(other, name))?.id()
+    let nearest = wholes.min_by_key(|at| (at.id() != name, matches!(at.name(), "primitive" | "group")));
+    nearest.or_else(|| resource(other, name))?.id()
 }
 
 fn is_same_service(one: ElementRef<'_>, other: ElementRef<'_>) -> bool {
@@ -75,10 +91,14 @@ fn is_same_service(one: ElementRef<'_>, other: ElementRef<'_>) -> bool {
     one == other
 }
 
-fn resources(cib: &EditableCib) -> impl Iterator<Item = ElementRef<'_>> {
-    cib.section("resources").into_iter().flat_map(ElementRef::descendants).filter(|at| is_resource(at.name()))
+fn section<'c>(root: ElementRef<'c>, name: &str) -> Option<ElementRef<'c>> {
+    root.child("configuration")?.child(name)
 }
 
-fn resource<'c>(cib: &'c EditableCib, id: Option<&str>) -> Option<ElementRef<'c>> {
-    resources(cib).find(|at| at.id() == id)
+fn resources(root: ElementRef<'_>) -> impl Iterator<Item = ElementRef<'_>> {
+    section(root, "resources").into_iter().flat_map(ElementRef::descendants).filter(|at| is_resource(at.name()))
+}
+
+fn resource<'c>(root: ElementRef<'c>, id: Option<&str>) -> Option<ElementRef<'c>> {
+    resources(root).find(|at| at.id() == id)
 }

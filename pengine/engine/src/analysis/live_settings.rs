@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::explain::DRBD_CONSTRAINT;
+use crate::agent::DRBD_CONSTRAINT;
 use crate::cib::edit::{MoveKind, Sets, is_resource};
 use crate::cib::{EditableCib, ElementId, ElementRef, parse_bool};
 

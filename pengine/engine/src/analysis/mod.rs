@@ -10,7 +10,7 @@ pub mod careful;
 pub mod check;
 pub mod comparison;
 #[cfg(feature = "check")]
-mod data_guards;
+pub mod data_guards;
 pub mod departure;
 pub mod digests;
 pub mod explain;

@@ -6,6 +6,7 @@ use std::path::Path;
 use pengine::agent::{AgentFinding, AgentMetadata, AgentName, check, nearest, suggestion};
 use pengine::check::is_meta_attribute;
 use pengine::cib::{ConfiguredResource, ElementRef, write_xml};
+use pengine::guards_of_removed;
 
 use super::addresses::{against_clone, claim, conflict, mistake};
 use super::{AgentCatalog, MetadataError, agent_of};
@@ -23,7 +24,7 @@ pub enum RemarkKind {
     Doubtful,
     /// The agent of a resource is replaced by a misspelt one. That would stop it.
     Harmful,
-    /// The change writes a value that the agent rules out, or a typo in the name of a parameter.
+    /// The change writes a value that the agent rules out, or a typo in the name of a parameter. Or it lifts a ban that protects data.
     Mistaken,
     /// A new resource has an agent or a parameter that is probably misspelt. Other machines may have it all the same.
     Misspelt,
@@ -66,6 +67,7 @@ impl AgentCatalog {
         let present: HashMap<&str, ElementRef<'_>> = primitives(after).collect();
         let mut similar = HashMap::new();
         let mut remarks = missing_alert_programs(before, after);
+        remarks.extend(guards_of_removed(before, after).into_iter().map(lifted_guard));
         let is_changed = |id, primitive| known.get(id).is_none_or(|&old| write_xml(old) != write_xml(primitive));
         let mut owners: HashMap<String, Vec<(&str, ElementRef<'_>)>> = HashMap::new();
         for (id, primitive) in primitives(after) {
@@ -124,6 +126,14 @@ impl AgentCatalog {
     pub fn meant_by(&self, agent: &AgentName) -> Option<String> {
         self.find(&agent.type_name).first().map(ToString::to_string).or_else(|| self.similar(&agent.to_string()))
     }
+}
+
+fn lifted_guard((guard, id): (&str, &str)) -> Remark {
+    let text = format!(
+        "{id}: its removal also lifts {guard}, so outdated data could be used if the resource comes back. Wait until the replica has \
+         caught up, or stop the resource and delete that constraint first"
+    );
+    Remark { kind: RemarkKind::Mistaken, text, id: id.to_owned() }
 }
 
 /// Whether two names differ by one letter. With a digit, or by more, they may well be those of two agents.

@@ -43,8 +43,5 @@ pub use placement::{PlacementLink, PlacementReason};
 pub use resource::{Explanation, NodeVerdict, Part, ResourceKind, explain};
 pub use sheet::{CauseKind, ContributionNote, NodeScore, Relation, ScoreSheet};
 
-/// How the ids of constraints begin that DRBD's handler makes when it loses the other node.
-pub(crate) const DRBD_CONSTRAINT: &str = "drbd-fence-by-handler";
-
 /// The version of the output format. It grows when a field goes away or changes its meaning, not when one is added.
 pub const FORMAT: u32 = 1;

@@ -1,6 +1,7 @@
 //! Gives an element another id.
 
 use super::{EditError, REFERENCES, find};
+use crate::agent::drbd_constraint_stem;
 use crate::cib::edit::is_id;
 use crate::cib::{EditableCib, ElementId, ElementRef};
 use crate::crm_language::command::CommandKind;
@@ -29,6 +30,9 @@ pub fn rename(cib: &mut EditableCib, old: &str, new: &str) -> Result<(), EditErr
         let is_reference = matches!(at.name(), "resource_ref" | "obj_ref") || at.name() == "role" && kind == CommandKind::Role;
         if is_reference && at.id() == Some(old) {
             changes.push((at.element_id(), "id", new.to_owned()));
+        }
+        if let Some(stem) = at.id().filter(|_| at.attr("rsc") == Some(old)).and_then(|id| drbd_constraint_stem(id, old)) {
+            changes.push((at.element_id(), "id", format!("{stem}{new}")));
         }
         if let Some(devices) = at.attr("devices").filter(|devices| devices.split(',').any(|device| device == old)) {
             let devices: Vec<&str> = devices.split(',').map(|device| if device == old { new } else { device }).collect();

@@ -1,8 +1,9 @@
 //! The texts for failures, settings, constraints and other obstacles.
 
 use super::words::{condition_text, contribution_text, precaution_text, source_text};
+use crate::agent::DRBD_CONSTRAINT;
 use crate::analysis::explain::{
-    AttributeTest, DRBD_CONSTRAINT, FailureNote, LocationNote, NodeCondition, Obstacle, PromotionNote, SettingNote, SettingPlace,
+    AttributeTest, FailureNote, LocationNote, NodeCondition, Obstacle, PromotionNote, SettingNote, SettingPlace,
 };
 use crate::cib::edit::MoveKind;
 use crate::cib::{Score, TimeZone};

@@ -1,9 +1,10 @@
 //! The texts for what an administrator can do, with the commands.
 
+use crate::agent::DRBD_CONSTRAINT;
 use crate::analysis::audit::AuditRemedy;
 use crate::analysis::explain::{
-    Answer, Bond, Change, Condition, DRBD_CONSTRAINT, Explanation, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle,
-    Obstacle, Part, PromotionNote, Remedy, ResourceKind, Spot, Tool,
+    Answer, Bond, Change, Condition, Explanation, LocationNote, MainCause, Measure, NodeCondition, NodeObstacle, Obstacle, Part,
+    PromotionNote, Remedy, ResourceKind, Spot, Tool,
 };
 use crate::analysis::search::{SideEffect, Solution, Wish};
 use crate::cib::Score;
