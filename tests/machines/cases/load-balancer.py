@@ -8,6 +8,7 @@ from database import (
     ALL,
     CLIENT,
     LOCAL,
+    PSQL,
     at_once,
     expect_all_rows,
     follow_the_guide,
@@ -37,7 +38,8 @@ def follows(site, name, when):
 def steps(site):
     follow_the_guide(site, "fence_note", "--metrics=0.0.0.0:9664")
     site.write("haproxy.cfg", guide_blocks("monitoring", "Load balancers")[0])
-    site.write("balanced-client", CLIENT.replace(ADDRESS, "127.0.0.1").replace("acknowledged", "balanced"))
+    client = CLIENT.format(psql=PSQL.replace(ADDRESS, "127.0.0.1"))
+    site.write("balanced-client", client.replace("acknowledged", "balanced"))
     site.run("client", "apt-get install --yes --no-install-recommends haproxy; touch /shared/balanced")
     site.run("client", "cat /shared/haproxy.cfg >>/etc/haproxy/haproxy.cfg; systemctl restart haproxy")
     site.run("client", "systemd-run --property IgnoreSIGPIPE=no bash /shared/balanced-client")
