@@ -3,12 +3,16 @@
 use pengine::AgentRecords;
 use pengine::cib::EditableCib;
 use pengine_control::{Change, CibChange, Refusal, Reply, Request, Version};
+use pengine_host::agents::lifted_guards;
 use tokio::task::spawn_blocking;
 use tracing::{info, warn};
 
 use super::Logging;
 use crate::disk::{CibFile, ConfigurationError};
 use crate::inbox::Inbox;
+
+/// How often a reload is tried if other changes come first.
+const ATTEMPTS: usize = 10;
 
 /// The result of reading the file again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -68,26 +72,42 @@ async fn reload(inbox: Inbox, file: CibFile) -> Result<Reloaded, ReloadError> {
     let reader = file.clone();
     let read = spawn_blocking(move || reader.read().map(|text| reader.has_changed(&text).then_some(text)));
     let Some(xml) = read.await?? else { return Ok(Reloaded::Unchanged) };
-    let live = match inbox.request(Request::Cib { section: None }).await {
-        Reply::Cib { xml, .. } => xml,
+    let mut attempt = 1;
+    let version = loop {
+        match replace(&inbox, xml.clone()).await {
+            Err(ReloadError::Refused(Refusal::Stale { .. })) if attempt < ATTEMPTS => attempt += 1,
+            result => break result?,
+        }
+    };
+    if let Err(error) = spawn_blocking(move || file.remember(&xml)).await? {
+        warn!("the configuration's file will be taken for a new one next time: {error}");
+    }
+    Ok(Reloaded::Replaced(version))
+}
+
+/// Replaces the configuration, unless it changes meanwhile: an agent may just have recorded something.
+async fn replace(inbox: &Inbox, new: String) -> Result<Version, ReloadError> {
+    let (live, base) = match inbox.request(Request::Cib { section: None }).await {
+        Reply::Cib { xml, version } => (xml, Some(version)),
         reply => return Err(refusal(reply).into()),
     };
-    let mut new = xml.clone();
-    let with_records = spawn_blocking(move || {
-        let live = EditableCib::parse(&live).map_err(|error| Refusal::Invalid { reason: error.to_string() })?;
-        AgentRecords::keep_in_xml(&live, &mut new).notes().iter().for_each(|note| info!("{note}"));
-        Ok::<_, Refusal>(new)
-    });
-    let change = Change::Cib(CibChange::Replace { xml: with_records.await??, base: None });
-    match inbox.request(Request::Change { change, dry_run: false }).await {
-        Reply::Changed { version } => {
-            if let Err(error) = spawn_blocking(move || file.remember(&xml)).await? {
-                warn!("the configuration's file will be taken for a new one next time: {error}");
-            }
-            Ok(Reloaded::Replaced(version))
-        }
+    let xml = spawn_blocking(move || with_records(&live, new)).await??;
+    match inbox.request(Request::Change { change: Change::Cib(CibChange::Replace { xml, base }), dry_run: false }).await {
+        Reply::Changed { version } => Ok(version),
         reply => Err(refusal(reply).into()),
     }
+}
+
+/// Gives a new configuration what agents have recorded in the live one (LANG-12a).
+fn with_records(live: &str, mut new: String) -> Result<String, Refusal> {
+    let parse = |xml: &str| EditableCib::parse(xml).map_err(|error| Refusal::Invalid { reason: error.to_string() });
+    let live = parse(live)?;
+    let records = AgentRecords::keep_in_xml(&live, &mut new);
+    if let Some(remark) = lifted_guards(live.root(), parse(&new)?.root()).pop() {
+        return Err(Refusal::Invalid { reason: remark.text });
+    }
+    records.notes().iter().for_each(|note| info!("{note}"));
+    Ok(new)
 }
 
 /// Why an answer is not the expected one.
@@ -119,13 +139,58 @@ mod tests {
         changes
     }
 
+    /// Reloads a file while DRBD adds its constraint. Also returns the configuration at the end.
+    async fn reload_while_a_guard_is_added(text: &str) -> (Result<Reloaded, ReloadError>, String) {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("cib.crm");
+        let (store, _) = Store::open(folder.path(), 10).unwrap();
+        std::fs::write(&path, text).unwrap();
+        let (inbox, mut receiver) = Inbox::new();
+        let core = tokio::spawn(async move {
+            let xml_of = |text: &str| pengine::crm_language::parse(text).unwrap().0.to_xml();
+            let mut earlier = Some((xml_of("primitive db Dummy"), Version::default()));
+            let mut live = xml_of("primitive db Dummy\nlocation drbd-fence-by-handler-r0-db db -inf: a");
+            let present = Version { epoch: 1, ..Version::default() };
+            while let Some(Input::Request(request, answer)) = receiver.inputs.recv().await {
+                let reply = match request {
+                    Request::Change { change: Change::Cib(CibChange::Replace { base: Some(base), .. }), .. }
+                        if base != present =>
+                    {
+                        Reply::Refused(Refusal::Stale { base, present })
+                    }
+                    Request::Change { change: Change::Cib(CibChange::Replace { xml, .. }), .. } => {
+                        live = xml;
+                        Reply::Changed { version: present }
+                    }
+                    _ => {
+                        let (xml, version) = earlier.take().unwrap_or_else(|| (live.clone(), present));
+                        Reply::Cib { xml, version }
+                    }
+                };
+                answer.send(reply).unwrap();
+            }
+            live
+        });
+        (reload(inbox, CibFile::new(path, &store)).await, core.await.unwrap())
+    }
+
+    #[tokio::test]
+    async fn a_reload_keeps_a_ban_that_guards_data() {
+        let (result, live) = reload_while_a_guard_is_added("primitive db Dummy\nprimitive web apache").await;
+        assert!(result.is_ok() && live.contains("apache") && live.contains("drbd-fence-by-handler"), "{result:?}: {live}");
+
+        let (result, live) = reload_while_a_guard_is_added("primitive web apache").await;
+        assert!(result.unwrap_err().to_string().contains("also lifts drbd-fence-by-handler-r0-db"));
+        assert!(!live.contains("apache") && live.contains("drbd-fence-by-handler"), "{live}");
+    }
+
     #[tokio::test]
     async fn a_file_is_taken_when_it_is_news_and_the_core_wants_it() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("cib.xml");
         let (store, _) = Store::open(folder.path(), 10).unwrap();
         let file = CibFile::new(path.clone(), &store);
-        std::fs::write(&path, "<cib/>").unwrap();
+        std::fs::write(&path, crate::disk::EMPTY).unwrap();
 
         let (inbox, receiver) = Inbox::new();
         let refusal = Refusal::Invalid { reason: "no".to_owned() };

@@ -67,7 +67,7 @@ impl AgentCatalog {
         let present: HashMap<&str, ElementRef<'_>> = primitives(after).collect();
         let mut similar = HashMap::new();
         let mut remarks = missing_alert_programs(before, after);
-        remarks.extend(guards_of_removed(before, after).into_iter().map(lifted_guard));
+        remarks.extend(lifted_guards(before, after));
         let is_changed = |id, primitive| known.get(id).is_none_or(|&old| write_xml(old) != write_xml(primitive));
         let mut owners: HashMap<String, Vec<(&str, ElementRef<'_>)>> = HashMap::new();
         for (id, primitive) in primitives(after) {
@@ -126,6 +126,13 @@ impl AgentCatalog {
     pub fn meant_by(&self, agent: &AgentName) -> Option<String> {
         self.find(&agent.type_name).first().map(ToString::to_string).or_else(|| self.similar(&agent.to_string()))
     }
+}
+
+/// The remarks about bans that guard data, and that a change removes together with their resources. No agent is called.
+#[doc(hidden)]
+#[must_use]
+pub fn lifted_guards(before: ElementRef<'_>, after: ElementRef<'_>) -> Vec<Remark> {
+    guards_of_removed(before, after).into_iter().map(lifted_guard).collect()
 }
 
 fn lifted_guard((guard, id): (&str, &str)) -> Remark {
