@@ -170,7 +170,11 @@ fn only_its_own_deletion_lifts_a_ban_that_guards_data() {
     cluster.text("configure rename dbs mirrors");
     fs::write(path(&cluster, "empty.crm"), "node 1: a\nnode 2: b\nproperty fencing-enabled=false").unwrap();
     let load = format!("configure load replace {}", path(&cluster, "empty.crm"));
-    for command in ["configure delete mirrors", "resource delete db", &load] {
+    let apply = format!("configure apply --yes {}", path(&cluster, "empty.crm"));
+    fs::write(path(&cluster, "copy.xml"), cluster.text("cib query")).unwrap();
+    cluster.text(&format!("configure --xml-file {} delete mirrors --force", path(&cluster, "copy.xml")));
+    let replace = format!("cib replace --stop-first {}", path(&cluster, "copy.xml"));
+    for command in ["configure delete mirrors", "resource delete db", &load, &apply, &replace] {
         expect(&cluster, command, 1, "also lifts drbd-fence-by-handler-r0-mirrors");
     }
     cluster.text("configure delete drbd-fence-by-handler-r0-mirrors");

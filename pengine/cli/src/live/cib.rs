@@ -13,8 +13,7 @@ use serde_json::json;
 use super::super::CommandError;
 use super::super::input::Source;
 use super::super::output::{print_note, print_warning};
-use super::change::ChangeArgs;
-use super::change::Submission;
+use super::change::{ChangeArgs, Submission, repeat_if_stale};
 use super::compat::stop_removed;
 use super::preview::{Refuses, check_change};
 use super::{CommonArgs, Daemon, end_last_line, unexpected_reply};
@@ -84,13 +83,14 @@ struct EditArgs {
 }
 
 impl EditArgs {
-    fn make(&self, daemon: &Daemon, change: CibChange, restores: bool, deadline: Option<Instant>) -> Result<(), CommandError> {
-        let change = Change::Cib(change);
+    fn check(&self, daemon: &Daemon, change: CibChange) -> Result<(), CommandError> {
         let is_forced = self.change.is_forced();
-        if let Some(preview) = check_change(daemon, &change, Refuses::of(self.strict, is_forced))? {
-            preview.check_agents(daemon, is_forced)?;
-        }
-        self.change.make_until(daemon, Submission::from(change).restoring(restores), deadline)
+        let preview = check_change(daemon, &Change::Cib(change), Refuses::of(self.strict, is_forced))?;
+        preview.map_or(Ok(()), |preview| preview.check_agents(daemon, is_forced))
+    }
+
+    fn make(&self, daemon: &Daemon, change: CibChange, restores: bool, deadline: Option<Instant>) -> Result<(), CommandError> {
+        self.change.make_until(daemon, Submission::from(Change::Cib(change)).restoring(restores), deadline)
     }
 }
 
@@ -101,41 +101,49 @@ impl CibArgs {
             CibCommand::Replace { file, args, stop_first } => {
                 let is_forced = args.change.is_forced();
                 let source = Source::of(file);
-                let mut xml = source.read_text()?;
+                let xml = source.read_text()?;
                 let base = if is_forced {
                     None
                 } else {
                     args.base.map_or_else(|| base_version(daemon, &source, &xml), |base| Ok(Some(base)))?
                 };
-                keep_records(daemon, &mut xml)?;
                 let deadline = args.change.deadline();
-                let base = if *stop_first { stop_removed(daemon, &xml, base, (&args.change, &[]), deadline)? } else { base };
-                args.make(daemon, CibChange::Replace { xml, base }, *stop_first, deadline)
+                let replace = || {
+                    let mut xml = xml.clone();
+                    // Even a forced change must not overwrite what an agent records meanwhile.
+                    let base = base.or(keep_records(daemon, &mut xml)?);
+                    args.check(daemon, CibChange::Replace { xml: xml.clone(), base })?;
+                    let base = if *stop_first { stop_removed(daemon, &xml, base, (&args.change, &[]), deadline)? } else { base };
+                    args.make(daemon, CibChange::Replace { xml, base }, *stop_first, deadline)
+                };
+                if base.is_some() { replace() } else { repeat_if_stale(replace) }
             }
             CibCommand::Patch { file, args } => {
-                let (xml, base) = (Source::of(file).read_text()?, args.base);
-                args.make(daemon, CibChange::Patch { xml, base }, false, args.change.deadline())
+                let patch = CibChange::Patch { xml: Source::of(file).read_text()?, base: args.base };
+                args.check(daemon, patch.clone())?;
+                args.make(daemon, patch, false, args.change.deadline())
             }
         }
     }
 }
 
 /// Gives a CIB what agents have recorded. If it is a copy of the present configuration, each difference is the user's own edit.
-fn keep_records(daemon: &Daemon, xml: &mut String) -> Result<(), CommandError> {
+/// Returns the version that the records are from.
+fn keep_records(daemon: &Daemon, xml: &mut String) -> Result<Option<Version>, CommandError> {
     // Without resources, there are no agents.
     if !xml.contains("<primitive") {
-        return Ok(());
+        return Ok(None);
     }
     let (live, version) = daemon.cib_text(None)?;
     if version_of(xml).map(configuration) == Some(configuration(version)) {
-        return Ok(());
+        return Ok(Some(version));
     }
     match EditableCib::parse(&live) {
         Ok(live) => AgentRecords::keep_in_xml(&live, xml).notes().into_iter().for_each(print_note),
         // This command is the way to replace such a CIB.
         Err(error) => print_warning(format_args!("the present CIB can't be read, so what agents have recorded is lost: {error}")),
     }
-    Ok(())
+    Ok(Some(version))
 }
 
 /// The part of a version that changes with the configuration.

@@ -201,8 +201,8 @@ pub(super) fn load_text(
         let notes = if mode == LoadMode::Add { Vec::new() } else { document.keep_records(&before, &mut cib).notes() };
         if std::mem::take(&mut is_first) {
             notes.into_iter().for_each(print_note);
-            document.check_agents(&before, &cib, edit)?;
         }
+        document.check_agents(&before, &cib, edit)?;
         check_file(
             document,
             &before,
