@@ -38,8 +38,9 @@ impl Environment {
     pub fn of(cib: &Cib, settings: &Settings, premises: &Premises) -> (Self, Vec<Assumption>) {
         let mut run = Snapshot::read(cib, settings).run;
         let (agents, of_agents) = Agents::of(&mut run, premises);
+        let (locks, caveats) = (agents.locks_in(&run.cluster), below_scheduler(cib, &run.cluster, premises, settings.now));
+        let fencing = (!premises.fencing_works).then(|| FenceSetup::after_status(&mut run));
         let cluster = &run.cluster;
-        let fencing = (!premises.fencing_works).then(|| FenceSetup::read(cib, settings));
         let members: Vec<&str> = cluster_nodes(cluster).map(|node| cluster[node].name.as_str()).collect();
         let (nodes, present) = (members.len() - premises.leftovers(cib, cluster).len(), count_members(cib));
         let usual = Cluster::usual_quorum(nodes);
@@ -64,9 +65,7 @@ impl Environment {
         unfenced.retain(|node| fencing.is_some() && cluster.node_named(node).is_some_and(|node| cluster[node].unclean));
         assumptions.extend((!unfenced.is_empty()).then(|| Assumption::FencingKeepsFailing(unfenced.iter().cloned().collect())));
         let is_own = Policy::of(cib) == Policy::Careful || is_of_no_cluster(cib);
-        let (has_pending, locks) = (has_pending(cib), agents.locks_in(cluster));
-        let caveats = below_scheduler(cib, cluster, premises, settings.now);
-        (Self { fencing, quorum, agents, is_own, has_pending, locks, caveats, unfenced }, assumptions)
+        (Self { fencing, quorum, agents, is_own, has_pending: has_pending(cib), locks, caveats, unfenced }, assumptions)
     }
 
     /// Goes on from a cluster that has become stable.

@@ -6,6 +6,7 @@ use rustc_hash::FxHashMap;
 
 use super::ContributionNote;
 use super::index::Index;
+use crate::analysis::fencing::FenceSetup;
 use crate::analysis::stuck::Stuck;
 use crate::cib::{ElementRef, Score};
 use crate::model::{
@@ -56,6 +57,7 @@ pub(in crate::analysis) struct ExplainContext<'s, 'c> {
     pub stuck: Stuck,
     pub schedule: &'s Schedule<'c>,
     pub(super) index: OnceCell<Index<'s>>,
+    fence_setup: OnceCell<FenceSetup>,
 }
 
 impl<'s, 'c> ExplainContext<'s, 'c> {
@@ -77,11 +79,17 @@ impl<'s, 'c> ExplainContext<'s, 'c> {
             sheets,
             stuck,
             index: OnceCell::new(),
+            fence_setup: OnceCell::new(),
         }
     }
 
     fn index(&self) -> &Index<'s> {
         self.index.get_or_init(|| Index::of(self.run))
+    }
+
+    /// The means of fencing. They are read at most once, because that takes a pass over all histories.
+    pub fn fence_setup(&self) -> &FenceSetup {
+        self.fence_setup.get_or_init(|| FenceSetup::read(self.run.cib, self.run.settings))
     }
 
     /// The element of a resource or template.

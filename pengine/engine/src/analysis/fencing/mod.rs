@@ -67,9 +67,13 @@ impl FenceSetup {
     /// Reads the devices, their location constraints, and the levels.
     #[must_use]
     pub fn read(cib: &Cib, settings: &Settings) -> Self {
-        let mut run = Snapshot::read(cib, settings).run;
-        constraints::read(&mut run);
-        Self::of(&mut run)
+        Self::after_status(&mut Snapshot::read(cib, settings).run)
+    }
+
+    /// The same for a run that has only read the status. Its scores and bans are of no use afterwards.
+    pub(crate) fn after_status(run: &mut SchedulerState<'_>) -> Self {
+        constraints::read(run);
+        Self::of(run)
     }
 
     /// The same for a run that has read its constraints. This applies the location constraints.

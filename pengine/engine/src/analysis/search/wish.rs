@@ -1,5 +1,6 @@
 //! The obvious wishes for a resource. A diagnosis asks for the changes that end a cause, and make such a wish come true.
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::ties::{Ties, failures};
@@ -90,9 +91,8 @@ fn places_to_allow(run: &SchedulerState<'_>, causes: &[Chain]) -> Vec<Aim> {
         Fact::NotAllowed { resource, .. } | Fact::Decision { cause: MainCause::NotAllowed { resource } } => Some(resource),
         _ => None,
     });
-    let mut aims = Vec::new();
+    let (mut aims, setup) = (Vec::new(), LazyCell::new(|| FenceSetup::read(run.cib, run.settings)));
     for resource in unallowed.collect::<BTreeSet<_>>() {
-        let setup = FenceSetup::read(run.cib, run.settings);
         let nodes = run.cluster.node_order.iter().map(|&node| &run[node]).filter(|node| node.is_available());
         // A device is of no use on the only node that it can fence.
         for node in nodes.filter(|node| !setup.serves_only(resource, &node.name)) {

@@ -3,7 +3,6 @@
 use super::super::context::ExplainContext;
 use super::{Bond, Chain, Effect, Fact, NodeEvent, SettingNote, SettingPlace};
 use crate::analysis::careful::Policy;
-use crate::analysis::fencing::FenceSetup;
 use crate::analysis::record::{Entry, remembers_failures};
 use crate::cib::{ConfiguredResource, Score, parse_integer, parse_interval_ms};
 use crate::model::{NodeId, ResourceId, Task};
@@ -159,7 +158,7 @@ impl ExplainContext<'_, '_> {
 
     fn delayed_fencing(&self, node: &str) -> Option<Lever> {
         self.fencing_of(self.node(node).ok()?)?;
-        let setup = FenceSetup::read(self.run.cib, self.run.settings);
+        let setup = self.fence_setup();
         let mut delays = vec![self.option("priority-fencing-delay")];
         delays.extend(setup.has_only_watchdog(node).then(|| self.option("fencing-watchdog-timeout")));
         for id in setup.ways(node).first().into_iter().flatten() {

@@ -6,7 +6,7 @@ use super::super::context::ExplainContext;
 use super::{Chain, Fact, FailureNote, Lever, NodeEvent, Suspicion};
 use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_state_attribute, state_reading};
 use crate::analysis::careful::{AvoidableLoss, Policy, is_of_pengined};
-use crate::analysis::fencing::{FenceSetup, callers, lacks_watchdog};
+use crate::analysis::fencing::{callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
 use crate::analysis::redundancy::{Fitness, Redundancy};
@@ -128,7 +128,7 @@ impl ExplainContext<'_, '_> {
     }
 
     fn only_storage_fencing(&self, id: NodeId) -> Option<Observation> {
-        let setup = self.run.cluster.options.fencing_enabled.then(|| FenceSetup::read(self.run.cib, self.run.settings))?;
+        let setup = self.run.cluster.options.fencing_enabled.then(|| self.fence_setup())?;
         let devices = setup.ways(&self.run[id].name).into_iter().next().filter(|_| !self.run.cluster.options.have_watchdog)?;
         devices.iter().all(|device| setup.unfences(device)).then_some(Observation::OnlyStorageFencing { devices })
     }
@@ -142,8 +142,7 @@ impl ExplainContext<'_, '_> {
 
     fn failed_devices(&self, id: NodeId) -> Option<Observation> {
         let (cluster, node) = (&self.run.cluster, &self.run[id]);
-        let setup =
-            (node.unclean && cluster.options.fencing_enabled).then(|| FenceSetup::read(self.run.cib, self.run.settings))?;
+        let setup = (node.unclean && cluster.options.fencing_enabled).then(|| self.fence_setup())?;
         let has_failed = |device: &&String| {
             let Ok(device) = self.resource(device) else { return false };
             let mut others = cluster.node_order.iter().filter(|&&other| other != id && cluster[other].online);
@@ -250,8 +249,7 @@ impl ExplainContext<'_, '_> {
 
     fn fencers(&self, targets: &[NodeId], stopped: Option<&str>) -> Option<Observation> {
         let cluster = &self.run.cluster;
-        let setup =
-            (cluster.options.fencing_enabled && self.has_state()).then(|| FenceSetup::read(self.run.cib, self.run.settings))?;
+        let setup = (cluster.options.fencing_enabled && self.has_state()).then(|| self.fence_setup())?;
         let of_target = |&target: &NodeId| {
             let name = &cluster[target].name;
             let others: Vec<&str> = callers(cluster, target).into_iter().filter(|caller| caller != name).collect();

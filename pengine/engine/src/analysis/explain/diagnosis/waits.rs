@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 
 use crate::analysis::blocked::{BlockedChange, Blocker};
 use crate::analysis::careful::{Policy, starts_of_group};
-use crate::analysis::fencing::{FenceSetup, callers};
+use crate::analysis::fencing::callers;
 use crate::cib::is_true;
 use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
 
@@ -203,7 +203,7 @@ impl ExplainContext<'_, '_> {
         if nodes.is_empty() {
             return Vec::new();
         }
-        let setup = FenceSetup::read(run.cib, run.settings);
+        let setup = self.fence_setup();
         let wait = |node: NodeId| {
             let (target, callers) = (run[node].name.as_str(), callers(cluster, node));
             let obstacle = |(device, reason)| DeviceObstacle { device, reason };
