@@ -12,8 +12,11 @@ use super::folders;
 use crate::node::{Memo, MemoEntry};
 
 pub(super) const NAME: &str = "memo.jsonl";
-/// The changes may take so many bytes, and twice those of their snapshot.
-const ROOM: usize = 1024 * 1024;
+
+/// How many bytes of changes may follow a snapshot. They grow with it, so that a change costs the same in a cluster of any size.
+pub(crate) fn room_after(snapshot_bytes: usize) -> usize {
+    1024 * 1024 + 2 * snapshot_bytes
+}
 
 #[derive(Debug)]
 pub(super) struct MemoFile {
@@ -29,7 +32,7 @@ impl MemoFile {
         let create = |folder: &Path| {
             let (path, length) = (folder.join(NAME), parts.iter().map(|part| part.len()).sum::<usize>());
             NewFile::with_mode(&path, 0o600)?.write_parts(parts, Durability::Visible)?;
-            io::Result::Ok(Self { file: File::options().append(true).open(&path)?, path, room: ROOM + 2 * length })
+            io::Result::Ok(Self { file: File::options().append(true).open(&path)?, path, room: room_after(length) })
         };
         create(usual).or_else(|error| folders::create_private(spare).and_then(|()| create(spare)).or(Err(error)))
     }

@@ -74,6 +74,8 @@ pub(crate) use self::evidence::Sharing;
 pub(crate) use self::launch::running_program;
 #[cfg(feature = "remote")]
 pub(crate) use self::local_agents::{LocalAgents, tidy};
+#[cfg(test)]
+pub(crate) use self::memo_file::room_after;
 pub(crate) use self::memo_store::forget_memo;
 pub use self::own_agents::write_own_agents;
 pub(crate) use self::runner::{ARGUMENT as RUNNER_ARGUMENT, serve as run_agents};

@@ -68,7 +68,10 @@ fn measure(kind: Kind, resources: usize) {
     let mut world =
         Site::of(NODES).off(&(0..NODES).fold(text, |text, at| text.replace(&format!("n{at:03}"), &format!("n{}", at + 1))));
     world.compares_documents = false;
-    world.nodes().for_each(|node| world.boot(node));
+    for node in world.nodes() {
+        world.boot(node);
+        world.machine_mut(node).memo.cost_as_much_as_real_one();
+    }
     world.run_for(120_000);
     let folder = tempfile::tempdir().unwrap();
     let mut archive = Archive::open(folder.path(), 10).unwrap();

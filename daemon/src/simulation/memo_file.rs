@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use crate::core::{CallId, NodeNote, WorkMemo};
+use crate::executor::room_after;
 use crate::node::{Memo, MemoEntry};
 
 /// After so many entries a snapshot is due. It is few, so that snapshots are taken in all situations.
@@ -13,12 +14,23 @@ const MOST_ENTRIES: usize = 23;
 pub struct MemoFile {
     entries: Vec<Rc<MemoEntry>>,
     work: WorkMemo,
+    /// How many bytes may still be added, if snapshots are as rare as in the real file.
+    room: Option<usize>,
     /// When the last daemon ended, in milliseconds.
     pub left_ms: u64,
 }
 
 impl MemoFile {
+    /// From now on, each entry is turned into text, and its length decides when a snapshot is due.
+    pub fn cost_as_much_as_real_one(&mut self) {
+        self.room = Some(0);
+    }
+
     pub fn add(&mut self, entry: MemoEntry) {
+        if let Some(room) = &mut self.room {
+            let length = serde_json::to_string(&entry).unwrap().len();
+            *room = if matches!(entry, MemoEntry::Snapshot(_)) { room_after(length) } else { room.saturating_sub(length) };
+        }
         match &entry {
             MemoEntry::Snapshot(memo) => (self.entries, self.work) = (Vec::new(), memo.state.work.clone()),
             MemoEntry::Changes(notes, _) => {
@@ -30,7 +42,7 @@ impl MemoFile {
     }
 
     pub fn wants_snapshot(&self) -> bool {
-        self.entries.len() > MOST_ENTRIES
+        self.room.map_or(self.entries.len() > MOST_ENTRIES, |room| room == 0)
     }
 
     pub fn has_call(&self, call: CallId) -> bool {
