@@ -70,3 +70,17 @@ fn all_jobs_can_be_taken_at_once_although_they_are_made_in_batches() {
     world.tell(Event::members(&hosts, true));
     assert_eq!(std::iter::from_fn(|| world.cluster.poll_job()).count(), HOSTS * 300);
 }
+
+#[test]
+fn an_explanation_during_a_failover_reads_the_histories_only_a_few_times() {
+    let (hosts, vms) = (Vec::from_iter((0..HOSTS).map(|number| format!("host{number}"))), 200);
+    let config = Config::builder().nodes(&hosts).fencing(Fencing::ByCaller).resources((0..vms).map(vm));
+    let mut world = World::new(&config.build().unwrap());
+    world.after(Event::members(&hosts, true));
+    world.tell(Event::members(&hosts[1..], true));
+    Passes::take();
+    let answer = world.cluster.explain("vm0").unwrap().to_text();
+    let passes = Passes::take().read_histories.div_ceil(HOSTS * vms);
+    assert!(answer.contains("has to wait until host0 is fenced"), "{answer}");
+    assert_eq!(passes, 8);
+}
