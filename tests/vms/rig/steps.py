@@ -41,12 +41,19 @@ def wait_for_service_without(cluster: Cluster, node: Machine) -> None:
     cluster.wait_for_writes([machine for machine in cluster.machines if machine != node])
 
 
+def prepare_gfs2_for_loss(cluster: Cluster, victim: Machine) -> None:
+    # Linux 6.12 withdraws the file system if it asks for a lock just as DLM drops the lost node. The periodic update
+    # of the free space would do that. Its new interval takes effect after the next update, within 30 seconds.
+    cluster.everywhere("echo 3600 | tee /sys/fs/gfs2/*/tune/statfs_quantum; sleep 31")
+    # Another node that happens to hold the file's locks could write on, although DLM is blocked.
+    victim.run("exec 9>>/srv/shared/records; flock 9; sleep infinity &>/dev/null &")
+
+
 def lose(cluster: Cluster, victim: Machine, harm: Callable[[], object]) -> None:
     """Harm a node so that it must go down. Switch it on again once the service runs without it."""
+    if victim.run("sed -n '/ gfs2 /p' /proc/mounts"):
+        prepare_gfs2_for_loss(cluster, victim)
     cluster.doomed.add(victim)
-    # On GFS2, another node that happens to hold the file's locks could write on, although DLM is blocked.
-    hold_lock = "exec 9>>/srv/shared/records; flock 9; sleep infinity &>/dev/null &"
-    victim.run(f"if grep -q ' gfs2 ' /proc/mounts; then {hold_lock} fi")
     harm()
     cluster.wait(lambda: not victim.is_on(), f"{victim.name} stays on")
     wait_for_service_without(cluster, victim)
