@@ -42,8 +42,8 @@ def wait_for_service_without(cluster: Cluster, node: Machine) -> None:
 
 
 def prepare_gfs2_for_loss(cluster: Cluster, victim: Machine) -> None:
-    # Linux 6.12 withdraws the file system if it asks for a lock just as DLM drops the lost node. The periodic update
-    # of the free space would do that. Its new interval takes effect after the next update, within 30 seconds.
+    # If GFS2 asks for a lock just as DLM drops the lost node, Linux 6.12 withdraws the file system. The update of the
+    # free space takes a lock every 30 seconds, so it is paused. The longer interval begins after the next update.
     cluster.everywhere("echo 3600 | tee /sys/fs/gfs2/*/tune/statfs_quantum; sleep 31")
     # Another node that happens to hold the file's locks could write on, although DLM is blocked.
     victim.run("exec 9>>/srv/shared/records; flock 9; sleep infinity &>/dev/null &")
