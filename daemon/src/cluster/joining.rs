@@ -125,6 +125,15 @@ impl Joining {
         }
     }
 
+    /// The first run in the succession of a node's daemon. None if the daemon begins a new one.
+    fn first_run(&self, id: NodeId, agreement: &Agreement) -> Option<&str> {
+        let (join, own) = (self.joins.get(&id)?, &self.details.get(&id)?.shared);
+        match self.continuation(id, agreement) {
+            Some(continuation) => continuation.first_run(self.informed_state(agreement).unwrap_or(own)),
+            None => own.successions.first_run(&join.name),
+        }
+    }
+
     /// Whether the only newcomers are daemons that continue. The states then keep their order, which decides some ties in plans.
     fn is_end_of_pause(&self, agreement: &Agreement) -> bool {
         self.capabilities(agreement).keeps_states()
@@ -227,7 +236,11 @@ impl Joining {
         } else if !self.capabilities(agreement).awaits_daemons() {
             shared.forget_restarts();
         }
-        if !self.capabilities(agreement).keeps_states() {
+        if self.capabilities(agreement).keeps_states() {
+            for (&id, join) in &self.joins {
+                shared.note_succession(&join.name, &join.run.0, self.first_run(id, agreement));
+            }
+        } else {
             shared.forget_pauses();
         }
         let daemons = self.joins.iter().map(|(id, join)| {
@@ -489,6 +502,7 @@ impl ClusterNode {
             self.replica.begin_term(agreement);
         }
         self.replica.replace_shared(joining.shared_state(agreement));
+        self.memo.note_term(self.replica.shared());
         if self.replica.shared().fencing.is_fenced(&self.settings.node) {
             return self.react_to_own_fencing();
         }

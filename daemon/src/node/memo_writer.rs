@@ -91,6 +91,11 @@ impl MemoWriter {
         self.note(|name| NodeNote::of_shared(change, name, document));
     }
 
+    /// Notes the shared state with which a term begins, as far as the next daemon needs it.
+    pub(crate) fn note_term(&mut self, shared: &SharedState) {
+        self.note(|_| Some(NodeNote::Successions(shared.successions.clone())));
+    }
+
     /// A snapshot that is due will have the change anyway. So nothing piles up for a program that never takes the entries.
     fn note(&mut self, note: impl FnOnce(&str) -> Option<NodeNote>) {
         if self.stage == Stage::Member && !self.needs_snapshot {

@@ -235,6 +235,62 @@ fn a_node_that_was_fenced_unseen_is_let_back() {
     assert_eq!(world.active("stateful"), [1, 2, 3]);
 }
 
+/// A cluster that has cut `n3` off from its storage, because its daemon stayed away. The memo of that daemon is still there.
+fn with_a_fenced_memo() -> World {
+    let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}"));
+    // The other nodes then know a later daemon than the snapshots of their memos do.
+    world.reset(3);
+    world.run_for(60_000);
+    world.kill_daemon(3);
+    world.run_for(30_000);
+    assert!(world.machine(3).is_cut_off);
+    world
+}
+
+fn unfencings(world: &World, node: u32) -> usize {
+    world.calls("disk", "on").iter().filter(|call| call.node == node).count()
+}
+
+/// STON-36: only the memos of the other daemons know of the fencing.
+#[test]
+fn a_fenced_node_is_let_back_after_a_crash_of_all_daemons() {
+    for order in [[1, 2, 3], [3, 1, 2]] {
+        let mut world = with_a_fenced_memo();
+        let before = world.nodes().map(|node| unfencings(&world, node)).collect::<Vec<_>>();
+        [1, 2].into_iter().for_each(|node| world.kill_daemon(node));
+        for node in order {
+            world.run_for(1_000);
+            world.boot(node);
+        }
+        world.run_for(60_000);
+        let further: Vec<_> = world.nodes().zip(before).map(|(node, before)| unfencings(&world, node) - before).collect();
+        assert_eq!((further, world.active("stateful")), (vec![0, 0, 1], vec![1, 2, 3]), "in the order {order:?}");
+    }
+}
+
+/// STON-36: only `n1` is sure to know of the fencing, and it is cut off. Its news counts unless the node has been unfenced since.
+#[test]
+fn a_fenced_node_is_let_back_once_whoever_knows_of_its_fencing() {
+    for has_forgotten in [false, true] {
+        let mut world = with_a_fenced_memo();
+        let before = unfencings(&world, 3);
+        world.cut(&[1]);
+        if has_forgotten {
+            world.power_off(2);
+            world.run_for(10_000);
+        }
+        [3, 2].into_iter().for_each(|node| world.boot(node));
+        world.run_for(60_000);
+        assert_eq!(world.machine(3).is_cut_off, has_forgotten);
+        world.connect();
+        world.run_for(60_000);
+        // The scheduler unfences a node only for a start or a probe, and the starts there may have failed.
+        world.change(2, resource_change("stateful-clone", ResourceChange::Cleanup { node: None }));
+        world.run_for(60_000);
+        assert_eq!((unfencings(&world, 3) - before, world.machine(3).is_cut_off), (1, false));
+    }
+}
+
 /// NODE-6, STON-34: a pending node is unfenced when its daemon joins. Until then the cluster rests.
 #[test]
 fn a_pending_node_is_let_back_when_it_joins() {

@@ -68,6 +68,12 @@ impl<'m> Continuation<'m> {
         if let Source::Memo(memo) = self.source { Some(&memo.order) } else { None }
     }
 
+    /// The first run in the succession that the daemon continues. `shared` is the state of the cluster.
+    #[must_use]
+    pub fn first_run(self, shared: &'m SharedState) -> Option<&'m str> {
+        self.memo().map_or(shared, |memo| &memo.shared).successions.first_run(self.node)
+    }
+
     /// The state has the results of the node's reports up to this number.
     #[must_use]
     pub fn handled(self) -> u64 {

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::work_memo::{WorkMemo, WorkNote};
 use crate::core::attributes::transient_attributes;
-use crate::core::shared::{AttributeCopy, Progress};
+use crate::core::shared::{AttributeCopy, Progress, Successions};
 use crate::core::status_change::{StatusChange, ends_stopped, histories_in, node_state, node_states};
 use crate::core::{AgentClass, Document, RemoteState, SharedChange, SharedState, StateChange};
 
@@ -42,6 +42,8 @@ pub enum NodeNote {
     Shared(SharedChange),
     Work(WorkNote),
     Progress(Progress),
+    /// The successions with which a term begins.
+    Successions(Successions),
 }
 
 impl NodeNote {
@@ -105,6 +107,7 @@ impl NodeMemo {
                 NodeNote::Shared(change) => self.shared.apply(&change, &mut document),
                 NodeNote::Work(note) => self.work.apply(note),
                 NodeNote::Progress(progress) => self.progress = progress,
+                NodeNote::Successions(successions) => self.shared.successions = successions,
             }
         }
         for name in node_states(document.cib()).filter_map(|state| state.attr("uname")) {
@@ -169,6 +172,7 @@ impl NodeMemo {
     /// Adds what the shared state of a cluster lacks about the node and its remote nodes.
     pub(super) fn complete(&self, node: &str, shared: &mut SharedState) {
         shared.attributes.add_values_of(node, &self.shared.attributes);
+        shared.successions.add_fencing_of(&self.shared.successions);
         // A cluster that has met an earlier daemon of the node knows the rest better.
         if shared.fencing.daemon(node).is_some() {
             return;

@@ -117,11 +117,9 @@ impl SharedFencing {
             }
             FencingChange::Fenced(node) => {
                 self.fenced_runs.extend(self.daemons.get(node).map(|daemon| daemon.run.clone()));
-                self.away.insert(node.clone());
+                self.note_absence(node);
             }
-            FencingChange::WatchdogExpired(node) => {
-                self.away.insert(node.clone());
-            }
+            FencingChange::WatchdogExpired(node) => self.note_absence(node),
             FencingChange::Returned(node) => {
                 self.away.remove(node);
             }
@@ -129,6 +127,11 @@ impl SharedFencing {
                 self.history.retain(|record| node.as_ref().is_some_and(|node| !record.is_for(node)));
             }
         }
+    }
+
+    /// Notes that a node has not been online since it was fenced.
+    pub(super) fn note_absence(&mut self, node: &str) {
+        self.away.insert(node.to_owned());
     }
 
     fn trim_history(&mut self) {

@@ -10,6 +10,7 @@ mod fencing;
 mod notifications;
 mod remotes;
 mod restarts;
+mod successions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,6 +24,7 @@ pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
 pub use remotes::{RemotesChange, SharedRemotes};
 pub use restarts::{DaemonRestart, DelayedAttribute, KeptFailure, KeptRemote, KeptState, ReportCount, RestartStage};
+pub use successions::Successions;
 
 use super::status_change::StatusChange;
 use super::{Caller, Document, RemoteState};
@@ -51,6 +53,8 @@ pub struct SharedState {
     /// count the reports as they see them handled; the core only looks at the names.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub reports: BTreeMap<String, ReportCount>,
+    #[serde(skip_serializing_if = "Successions::is_empty")]
+    pub successions: Successions,
     #[serde(skip_serializing_if = "AttributeCopies::is_empty")]
     pub(crate) copies: AttributeCopies,
     #[serde(skip_serializing_if = "SharedRemotes::is_empty")]
@@ -143,7 +147,12 @@ impl SharedState {
             }
             SharedChange::CopyAccepted { node } => self.copies.accept_offer(node),
             SharedChange::Notifications(change) => self.notifications.apply(change),
-            SharedChange::Fencing(change) => self.fencing.apply(change),
+            SharedChange::Fencing(change) => {
+                if let FencingChange::Fenced(node) = change {
+                    self.successions.note_fencing(node);
+                }
+                self.fencing.apply(change);
+            }
             SharedChange::Migration { resource, migration } => {
                 self.migrations.remove(resource);
                 self.migrations.extend(migration.clone().map(|migration| (resource.clone(), migration)));
@@ -179,6 +188,14 @@ impl SharedState {
         self.attributes.take_values_of(node, &theirs.attributes);
         self.notifications.take_transitions_of(run, &theirs.notifications);
         self.fencing.merge(&theirs.fencing);
+        self.successions.add_fencing_of(&theirs.successions);
+    }
+
+    /// Notes the succession of a daemon that begins a term. If that was fenced, the node counts as returning from a fencing.
+    pub fn note_succession(&mut self, node: &str, run: &str, first_run: Option<&str>) {
+        if self.successions.note_join(node, run, first_run.unwrap_or(run)) {
+            self.fencing.note_absence(node);
+        }
     }
 
     /// Whether the cluster has made a decision with quorum since its start.
@@ -200,6 +217,7 @@ impl SharedState {
         self.remotes.reconnections.clear();
         self.remotes.monitors.clear();
         self.copies = AttributeCopies::default();
+        self.successions = Successions::default();
         for node in std::mem::take(&mut self.reports).keys() {
             self.forgo_probes_of(node);
         }
