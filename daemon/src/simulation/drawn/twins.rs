@@ -260,6 +260,12 @@ fn the_probes_after_a_reconnection_wait_for_nothing() {
     [7_602, 19_136].into_iter().for_each(live);
 }
 
+/// NODE-51: in this life, a stop on the host of a remote node hangs, and gets the host fenced. No probe could run before that.
+#[test]
+fn an_idle_remote_node_stays_known_to_be_idle() {
+    live(18_693);
+}
+
 /// NODE-20: in this life, one of two daemons crashes after a failed unfencing, and the other one gets a change.
 #[test]
 fn a_change_waits_for_a_crashed_daemon_even_if_fencing_fails() {

@@ -3,7 +3,7 @@
 use pengine_control::ResourceChange;
 
 use super::POWER;
-use crate::simulation::agents::Fault;
+use crate::simulation::agents::{Fault, Role};
 use crate::simulation::remotes::{GUEST, REMOTE, REPLICAS};
 use crate::simulation::site::Site;
 use crate::simulation::tools::{replacement, resource_change};
@@ -45,6 +45,25 @@ fn a_host_that_crashes_during_a_move_connects_again() {
     [1, 3].into_iter().for_each(|node| world.boot(node));
     world.run_for(120_000);
     assert!(!world.fenced().contains(&REMOTE) && world.calls("web", "stop").is_empty());
+}
+
+/// NODE-51: a short pause of the host needs no probe. After a long one, the cluster finds what people have started meanwhile.
+#[test]
+fn only_a_long_absence_of_the_host_leads_to_probes() {
+    let mut world = world();
+    world.change(1, resource_change("web", ResourceChange::Stop));
+    world.run_for(5_000);
+    let probes = |world: &World| world.calls("web", "probe").iter().filter(|call| call.node == REMOTE).count();
+    let before = probes(&world);
+    world.nodes().for_each(|node| world.crash_daemon(node));
+    world.run_for(30_000);
+    assert_eq!(probes(&world), before);
+    world.nodes().for_each(|node| world.kill_daemon(node));
+    world.machine_mut(REMOTE).services.insert("web".to_owned(), Role::Started);
+    world.run_for(60_000);
+    world.nodes().for_each(|node| world.boot(node));
+    world.run_for(30_000);
+    assert_eq!((world.active("web"), world.fenced()), (vec![], vec![]));
 }
 
 /// REMOTE-56: the third node knows only that the move has begun.

@@ -12,7 +12,7 @@ use crate::core::attributes::transient_attributes;
 use crate::core::change::records::is_own_record;
 use crate::core::shared::ReportCount;
 use crate::core::status_change::{histories_in, may_be_probed_again, node_state};
-use crate::core::{Command, Document, Operation, RecurringKey, RemoteState, SharedState, StateChange};
+use crate::core::{AgentCall, Command, Document, Operation, RecurringKey, RemoteState, SharedState, StateChange};
 
 /// How a daemon continues the work of a crashed one.
 #[derive(Debug, Clone, Copy)]
@@ -98,7 +98,12 @@ impl<'m> Continuation<'m> {
         }
         let probes =
             self.memo().into_iter().flat_map(|memo| memo.work.instances.values()).map(|instance| instance.probe(self.node));
-        shared.remotes.reconnections.extend(probes.filter(Operation::is_connection));
+        for mut probe in probes.filter(Operation::is_connection) {
+            if self.memo().is_some_and(|memo| !memo.is_old) {
+                probe.parameters.insert(AgentCall::AFTER_SHORT_PAUSE.to_owned(), "true".to_owned());
+            }
+            shared.remotes.reconnections.push(probe);
+        }
         shared.forgo_probes_of(self.node);
         shared.reports.insert(self.node.to_owned(), ReportCount { series: series.to_owned(), handled: self.handled() });
     }

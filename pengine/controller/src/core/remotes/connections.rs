@@ -19,8 +19,8 @@ use crate::core::operation::REPORTED_FAILURE;
 use crate::core::shared::{RemotesChange, SharedChange};
 use crate::core::status_change::{SHUTDOWN_LOCK, histories_in, may_be_probed_again};
 use crate::core::{
-    Answer, CallEnd, CallResult, Caller, Forget, NO_TRANSITION, Operation, RecurringKey, StartedInstances, StateChange, Terms,
-    Work, configured_nodes, recording,
+    AgentCall, Answer, CallEnd, CallResult, Caller, Forget, NO_TRANSITION, Operation, RecurringKey, StartedInstances,
+    StateChange, Terms, Work, configured_nodes, recording,
 };
 use crate::rejection::Rejection;
 
@@ -194,12 +194,14 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     } else {
         resumed_operations(context, node, continues && operation.transition == NO_TRANSITION)
     };
+    // A probe may have to wait for other nodes, and the loss of the host would meanwhile get the node fenced.
+    let keeps_stopped = operation.parameters.contains_key(AgentCall::AFTER_SHORT_PAUSE);
     let is_known = |history: ElementRef<'_>| {
         let instance = history.id().unwrap_or_default();
         if Entry::all_in(history).any(|entry| entry.is_pending()) {
             return resumed.iter().any(|again| again.resource == instance && !again.is_probe());
         }
-        continues && !may_be_probed_again(history)
+        continues && (keeps_stopped || !may_be_probed_again(history))
     };
     let is_kept = |history| is_known(history) || stays_failed(history) || ElementRef::attr(history, SHUTDOWN_LOCK).is_some();
     let dropped = histories_on(context, node).filter(|&history| !is_kept(history));
