@@ -154,6 +154,17 @@ impl World {
         }
     }
 
+    /// Lets the operations of fence devices that are under way on a node take so many milliseconds longer.
+    pub(super) fn slow_down_devices(&mut self, node: u32, span_ms: u64) {
+        let places = self.machine(node).running().map(|running| running.call);
+        let places: Vec<usize> = places.filter(|&place| self.all_calls[place].is_of_device).collect();
+        for running in self.machine_mut(node).running_mut().filter(|running| places.contains(&running.call)) {
+            if let Stage::Working(end) = &mut running.stage {
+                *end += span_ms;
+            }
+        }
+    }
+
     /// Gives a fault to the agent that would end next on a node, and to no other call.
     pub fn spoil_next_call(&mut self, node: u32, fault: Fault) {
         let (_, place) = self.machine(node).next_agent().unwrap();

@@ -100,6 +100,8 @@ enum Pause {
     Wait(Option<u64>),
     /// They wait, and the victims miss the commands of the last milliseconds before that.
     WaitWithoutCommands(u64),
+    /// They wait, and so do the victims' operations of fence devices, which a new daemon would begin again.
+    WaitWithSlowDevices,
     Crash,
 }
 
@@ -131,6 +133,10 @@ impl Twins {
             }
             Pause::WaitWithoutCommands(span_ms) => {
                 world.run_without(&self.victims, span_ms);
+                world.interrupt_cluster(wait_ms);
+            }
+            Pause::WaitWithSlowDevices => {
+                self.victims.iter().for_each(|&node| world.slow_down_devices(node, wait_ms));
                 world.interrupt_cluster(wait_ms);
             }
             Pause::Crash => {
@@ -227,7 +233,8 @@ fn live(seed: u64) {
         return count(&DELAYED);
     }
     // For example, the instance that sets its score first is promoted.
-    let pauses = || (0..=TIMINGS).map(|timing| Pause::Wait(Some(timing))).chain((0..COMMAND_MS).map(Pause::WaitWithoutCommands));
+    let waits = || (0..=TIMINGS).map(|timing| Pause::Wait(Some(timing)));
+    let pauses = || waits().chain((0..COMMAND_MS).map(Pause::WaitWithoutCommands)).chain([Pause::WaitWithSlowDevices]);
     let has_race = |twins: &Twins| pauses().filter_map(|pause| twins.live(pause).0).any(|twin| equals(&twin));
     // A crash loses the commands that have not begun. A twin lacks them only if it begins to wait before they are given.
     let mut earlier = (0..steps)
@@ -276,4 +283,10 @@ fn a_change_waits_for_a_crashed_daemon_even_if_fencing_fails() {
 #[test]
 fn the_states_keep_their_order_if_all_daemons_crash() {
     live(16_184);
+}
+
+/// NODE-54: in this life, the start of a fence device is repeated, and a service that waits for it meets a failure of another one.
+#[test]
+fn the_start_of_a_device_is_only_late_after_a_crash() {
+    live(13_631);
 }
