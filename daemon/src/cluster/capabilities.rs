@@ -98,6 +98,7 @@ impl Capabilities {
         match change {
             SharedChange::Removals(_) | SharedChange::Restart { .. } => self.protocol >= 6,
             SharedChange::Fencing(FencingChange::WatchdogExpired(_)) => self.release >= Release::V0_1_2,
+            SharedChange::DueRestarts(_) => self.keeps_states(),
             _ => true,
         }
     }

@@ -194,6 +194,38 @@ fn a_requested_restart_outlasts_a_crash() {
     assert_eq!((world.calls("a", "stop").len(), world.active("a"), world.active("b")), (1, vec![3], vec![3]));
 }
 
+/// EXEC-37: the start is under way when the restart is requested. Daemons crash before the request, or after it.
+#[test]
+fn a_restart_during_a_start_outlasts_crashes() {
+    let crashes: [(&[u32], &[u32]); 5] = [(&[], &[]), (&[3], &[]), (&[], &[3]), (&[], &[1]), (&[], &[1, 2, 3])];
+    for (before, after) in crashes {
+        let mut world = whole("primitive slow Dummy meta target-role=Stopped\nlocation home slow 100: n3");
+        world.fault(3, "slow", "start", Fault::Takes(8_000));
+        world.change(1, resource_change("slow", ResourceChange::Start));
+        world.run_until(5_000, |world| world.is_calling("slow", "start"));
+        world.run_for(100);
+        before.iter().for_each(|&node| world.crash_daemon(node));
+        world.run_for(100);
+        world.change(2, resource_change("slow", ResourceChange::Restart));
+        world.run_for(100);
+        after.iter().for_each(|&node| world.crash_daemon(node));
+        world.run_for(60_000);
+        assert_eq!((world.calls("slow", "stop").len(), world.active("slow")), (1, vec![3]), "{before:?}, then {after:?}");
+    }
+}
+
+/// EXEC-37: the cluster can't know that nothing was starting on the node, but doesn't restart a later start.
+#[test]
+fn a_restart_during_a_pause_happens_once() {
+    let mut world = whole("location home queue 100: n3");
+    let before = world.calls("queue", "stop").len();
+    world.crash_daemon(3);
+    world.run_for(100);
+    world.change(1, resource_change("queue", ResourceChange::Restart));
+    world.run_for(60_000);
+    assert_eq!((world.calls("queue", "stop").len() - before, world.active("queue")), (1, vec![3]));
+}
+
 /// NODE-51: a slow operation elsewhere keeps nothing from being monitored again.
 #[test]
 fn a_slow_operation_delays_no_recovery_after_a_crash() {

@@ -9,8 +9,8 @@
 
 mod fields;
 mod format_2;
+mod format_7;
 
-use std::borrow::Cow;
 use std::io::{BufWriter, Read};
 
 use ciborium::Value;
@@ -80,7 +80,7 @@ impl Controller {
 
     /// The state of a saved controller in CBOR, after its migrations. Tests use it to see that restoring loses nothing.
     #[doc(hidden)]
-    pub fn saved_state(saved: &[u8]) -> Result<Cow<'_, [u8]>, Error> {
+    pub fn saved_state(saved: &[u8]) -> Result<Vec<u8>, Error> {
         present_state(saved)
     }
 }
@@ -102,17 +102,16 @@ fn open(saved: &[u8]) -> Result<(String, String, &[u8]), Error> {
 }
 
 /// The bytes of the state, migrated as far as today's types need it.
-fn present_state(saved: &[u8]) -> Result<Cow<'_, [u8]>, Error> {
+fn present_state(saved: &[u8]) -> Result<Vec<u8>, Error> {
     let (stamp, _, state) = open(saved)?;
     match stamp.rsplit_once('/').and_then(|(_, format)| format.parse().ok()) {
         // Version 0.1.0. No release has the formats between 2 and 6.
-        Some(2) => migrated(state, format_2::to_format_6).map(Cow::Owned).ok_or(Error::Damaged),
-        // Since version 0.1.1, the types have only got new variants, and fields with defaults.
-        Some(6 | 7) => Ok(Cow::Borrowed(state)),
+        Some(2) => migrated(state, |state| format_7::to_format_8(format_2::to_format_6(state)?)).ok_or(Error::Damaged),
+        Some(6 | 7) => migrated(state, format_7::to_format_8).ok_or(Error::Damaged),
         Some(FORMAT) => {
             let mut bytes = Vec::new();
             DeflateDecoder::new(state).read_to_end(&mut bytes).map_err(|_| Error::Damaged)?;
-            Ok(Cow::Owned(bytes))
+            Ok(bytes)
         }
         _ => Err(Error::OtherVersion),
     }

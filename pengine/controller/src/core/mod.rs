@@ -111,6 +111,7 @@ pub use remotes::planning::FORMER_REMOTES;
 pub use remotes::state::{RemoteState, has_remote_states};
 pub use restarted_primaries::follower_of_restarted_primary;
 pub use settings::{ResumeState, Settings};
+pub(crate) use shared::DueRestart;
 pub use shared::Progress;
 pub use shared::{FencingChange, JoinedDaemon, ReportCount, SharedChange, SharedState};
 pub(crate) use started::StartedInstances;

@@ -2,12 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::record::is_instance;
 use serde::{Deserialize, Serialize};
 
 use super::executor::ActionPlace;
 use super::load::{Demand, Load};
-use super::{CallId, ClusterOption, Command, Document, Forget, Now, Operation, RecurringKey, StateChange, Work};
+use super::{CallId, ClusterOption, Command, Document, Now, Operation, RecurringKey, Work};
 
 /// How long a message between nodes may take if `cluster-delay` isn't configured, in milliseconds.
 const CLUSTER_DELAY_MS: u64 = 60_000;
@@ -38,14 +37,12 @@ struct OpenCommand {
     command: Command,
     /// When the command is given up, in milliseconds.
     due_ms: u64,
-    /// A state change to make after the result is recorded, because the result would undo it.
-    afterwards: Option<StateChange>,
 }
 
 impl OpenCommand {
     fn new(purpose: Purpose, command: Command, now: Now, cluster_delay_ms: u64) -> Self {
         let due_ms = now.monotonic_ms.saturating_add(command.timeout_ms()).saturating_add(cluster_delay_ms);
-        Self { purpose, command, due_ms, afterwards: None }
+        Self { purpose, command, due_ms }
     }
 
     fn operation(&self) -> Option<&Operation> {
@@ -175,14 +172,11 @@ impl OpenCommands {
         command
     }
 
-    /// Removes a command whose result has arrived. Returns what it was for, if it is known, and the state change to make afterwards.
-    pub fn finish(&mut self, command: &Command) -> (Option<Purpose>, Option<StateChange>) {
+    /// Removes a command whose result has arrived. Returns what it was for, if it is known.
+    pub fn finish(&mut self, command: &Command) -> Option<Purpose> {
         let identity = command.identity();
         let was_given_up = self.given_up.remove(&identity);
-        match self.remove(&identity) {
-            Some(OpenCommand { purpose, afterwards, .. }) => (Some(purpose), afterwards),
-            None => (was_given_up.then_some(Purpose::Earlier), None),
-        }
+        self.remove(&identity).map(|open| open.purpose).or(was_given_up.then_some(Purpose::Earlier))
     }
 
     /// Waits no longer for the operations on a node, and returns them.
@@ -206,19 +200,6 @@ impl OpenCommands {
     /// Waits no longer for one command.
     pub fn give_up_command(&mut self, id: CallId, node: &str) {
         self.give_up(|open| open.command.id == id && open.command.node == node);
-    }
-
-    /// Restarts instances of these primitives that are just starting or reloading. Their results would record parameters that are up to
-    /// date, so the restart is requested after that.
-    pub fn restart_after_start(&mut self, primitives: &[String]) {
-        for open in self.open.values_mut() {
-            let Work::Operation(operation) = &open.command.work else { continue };
-            let is_start = operation.is_reload() || operation.action == "start";
-            if is_start && primitives.iter().any(|primitive| is_instance(&operation.resource, primitive)) {
-                let (primitives, node) = (vec![operation.resource.clone()], Some(operation.node.clone()));
-                open.afterwards = Some(StateChange::Forgotten { primitives, node, what: Forget::Parameters });
-            }
-        }
     }
 
     /// Remembers a recurring operation that begins after a delay.

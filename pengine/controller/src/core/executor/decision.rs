@@ -9,6 +9,7 @@ use pengine::{Cib, Schedule, Severity};
 use pengine_control::Happening;
 
 use super::actions::cancel_unwanted_delayed;
+use super::due_restarts::review_due_restarts;
 use super::failure_counts::clears_that_hide_failures;
 use super::independence::{BusyResource, independent_part, without_uncounted_room};
 use super::migrations::{end_rebalance, give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
@@ -87,6 +88,7 @@ impl Executor {
         probe_after_lost_migrations(context);
         let next_retry = retry_left_nodes(context);
         forget_removed(context);
+        review_due_restarts(context);
         self.compare_demoted_instances(context);
         let (decision, changed) = self.ask_engine(context);
         let mut whole = without_harmful_steps(context, decision.plan);

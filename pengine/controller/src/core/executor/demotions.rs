@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use pengine_control::Version;
 
 use super::Executor;
+use super::due_restarts::restart_after_start;
 use crate::core::base_name;
 use crate::core::context::Context;
 use crate::core::shared::SharedChange;
@@ -37,9 +38,7 @@ impl Executor {
 
 /// Makes sure that outdated parameters restart the instances of these primitives, on all nodes or on one.
 pub(in crate::core) fn prepare_restart(context: &mut Context, primitives: &[String], only: Option<&str>) {
-    if only.is_none() {
-        context.commands.restart_after_start(primitives);
-    }
+    restart_after_start(context, primitives, only);
     let is_meant =
         |node: &str, name: &str| only.is_none_or(|only| only == node) && primitives.iter().any(|id| id == base_name(name));
     record_as_starts(context, demoted_instances(context).into_iter().filter(|(node, name)| is_meant(node, name)).collect());

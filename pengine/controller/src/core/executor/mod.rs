@@ -5,6 +5,7 @@ mod backoff;
 mod decision;
 mod decision_timer;
 pub(super) mod demotions;
+mod due_restarts;
 pub(super) mod failure_counts;
 mod independence;
 mod migrations;

@@ -4,6 +4,7 @@ use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
 use super::demotions::record_as_starts;
+use super::due_restarts;
 use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
 use super::refusals::note_refusal;
@@ -50,13 +51,11 @@ impl Executor {
                 self.handle_recurring_result(context, *operation, is_first, result, digests)
             }
             ReportSource::Command(command) => {
-                let (purpose, afterwards) = context.commands.finish(&command);
-                if let Some(purpose) = purpose {
-                    self.handle_result(context, purpose, command, result, digests);
-                }
-                if let Some(change) = afterwards {
-                    context.change_state(change);
-                    context.request_decision("somebody requested a restart");
+                let Some(purpose) = context.commands.finish(&command) else { return };
+                let due = command.operation().and_then(|operation| due_restarts::due_after(context, operation));
+                self.handle_result(context, purpose, command, result, digests);
+                if let Some(due) = due {
+                    due_restarts::restart(context, due);
                 }
             }
         }
@@ -65,7 +64,7 @@ impl Executor {
     /// Handles a result that says nothing, because a connection has ended.
     fn discard(&mut self, context: &mut Context, source: &ReportSource) {
         if let ReportSource::Command(command) = source
-            && let (Some(Purpose::Action(place)), _) = context.commands.finish(command)
+            && let Some(Purpose::Action(place)) = context.commands.finish(command)
         {
             self.end_action(context, place, false);
         }

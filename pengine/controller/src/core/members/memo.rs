@@ -191,6 +191,7 @@ impl NodeMemo {
         for (instance, migration) in self.shared.migrations.iter().filter(|(_, migration)| migration.target == node) {
             shared.migrations.entry(instance.clone()).or_insert_with(|| migration.clone());
         }
+        shared.due_restarts.extend(self.shared.due_restarts.iter().filter(|due| self.states.contains_key(&due.node)).cloned());
         if !self.is_old && !shared.has_decided() {
             shared.notifications.combine(&self.shared.notifications);
         }

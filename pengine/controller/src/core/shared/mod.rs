@@ -43,6 +43,9 @@ pub struct SharedState {
     pub(crate) corosync_members: BTreeSet<String>,
     /// The order in which primitives had to stop, before a change removed some of them while they ran.
     pub(crate) stop_order: Vec<String>,
+    /// The restarts that wait for the results of starts.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) due_restarts: BTreeSet<DueRestart>,
     /// The removals whose stops are taken back if they can't be finished.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) removals: Vec<RemovalUndo>,
@@ -68,6 +71,20 @@ pub struct SharedState {
 pub struct Migration {
     pub(crate) source: String,
     pub(crate) target: String,
+}
+
+/// A requested restart that has to follow a start or a reload on a node (EXEC-37).
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct DueRestart {
+    pub(crate) node: String,
+    /// An instance, or a primitive with all its instances.
+    pub(crate) resource: String,
+}
+
+impl DueRestart {
+    pub(crate) fn new(node: &str, resource: &str) -> Self {
+        Self { node: node.to_owned(), resource: resource.to_owned() }
+    }
 }
 
 /// What a coordinator needs to take back the stops of a removal.
@@ -128,6 +145,8 @@ pub enum SharedChange {
     CopyAccepted {
         node: String,
     },
+    /// Nodes before version 0.1.3 can't read this one.
+    DueRestarts(BTreeSet<DueRestart>),
     /// Only nodes that run remote nodes can read this one.
     Remotes(RemotesChange),
     /// A change of the document.
@@ -160,6 +179,7 @@ impl SharedState {
             SharedChange::StartWait(wait) => self.start_wait = wait.clone(),
             SharedChange::CorosyncMembers(members) => self.corosync_members.clone_from(members),
             SharedChange::StopOrder(order) => self.stop_order.clone_from(order),
+            SharedChange::DueRestarts(all) => self.due_restarts.clone_from(all),
             SharedChange::Removals(removals) => self.removals.clone_from(removals),
             SharedChange::Restart { node, restart } => drop(self.restarts.insert(node.clone(), restart.clone())),
             SharedChange::Remotes(change) => self.remotes.apply(change),
@@ -218,6 +238,8 @@ impl SharedState {
         self.remotes.monitors.clear();
         self.copies = AttributeCopies::default();
         self.successions = Successions::default();
+        // The nodes would not hear when these are done.
+        self.due_restarts.clear();
         for node in std::mem::take(&mut self.reports).keys() {
             self.forgo_probes_of(node);
         }
