@@ -63,6 +63,12 @@ fn leaves_unknown_services(life: &Life, fault: &Fault) -> bool {
         Fault::Kill(node) => world.online() == [node] && (limits_discovery || world.site.has_remotes),
         Fault::PowerLoss(node) => world.online() == [node] && world.site.has_remotes,
         Fault::Blackout => world.site.has_remotes,
+        // Each node fences itself, which amounts to a blackout.
+        Fault::SplitOfAll => {
+            world.site.has_remotes
+                && world.site.nodes > 2
+                && life.has_any(&[("no-quorum-policy", "fence"), ("no-quorum-policy", "suicide")])
+        }
         _ => false,
     }
 }
