@@ -12,13 +12,14 @@ use super::chance::Span;
 use super::corosync::{Group, Heard, Sent, is_heartbeat};
 use super::disk::Write;
 use super::program::Program;
-use super::remotes::Link;
+use super::remotes::{Link, RemoteCall};
 use super::site::{Quorum, Site, name, node_id};
 use super::trace::Event;
 use super::world::World;
 use crate::cluster::{ClusterNode, Lineage};
 use crate::core::{
-    Banishment, ChannelEvent, CorosyncState, Member, Membership, NodeList, Now, ProcessExit, RequestId, Settings, TransitionInput,
+    Banishment, CallId, ChannelEvent, CorosyncState, Member, Membership, NodeList, Now, ProcessExit, RequestId, Settings,
+    TransitionInput,
 };
 use crate::node::{Node as _, NodeEffect, NodeEvent, Reliability};
 use crate::standalone::StandaloneNode;
@@ -51,6 +52,8 @@ pub struct Daemon {
     pub(super) replies: BTreeMap<RequestId, Reply>,
     /// Its channels to remote nodes.
     pub(super) links: BTreeMap<u32, Link>,
+    /// Its calls on remote nodes that have no result yet.
+    pub(super) remote_calls: BTreeMap<CallId, RemoteCall>,
     pub(super) is_asked_to_leave: bool,
     /// The inputs of decisions that its last event has led to.
     pub(super) inputs: Vec<TransitionInput>,
@@ -170,6 +173,7 @@ impl World {
             executor,
             replies: BTreeMap::new(),
             links: BTreeMap::new(),
+            remote_calls: BTreeMap::new(),
             is_asked_to_leave: false,
             inputs: Vec::new(),
             effects: VecDeque::new(),

@@ -18,6 +18,8 @@ use crate::node::NodeEvent;
 pub const REMOTE: u32 = 101;
 pub const GUEST: u32 = 102;
 pub const REPLICAS: [u32; 2] = [103, 104];
+/// How long after its timeout a host still waits for the result of a call, in milliseconds.
+const LATE_MS: u64 = 60_000;
 
 /// The number, the name and the launcher of each.
 pub const REMOTES: [(u32, &str, Option<&str>); 4] = [
@@ -46,6 +48,15 @@ pub(super) struct Sender {
     pub(super) host: u32,
     pub(super) channel: u64,
     pub(super) call: CallId,
+}
+
+/// A call that a host has sent to a remote node.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct RemoteCall {
+    remote: u32,
+    sender: Sender,
+    /// When the host stops waiting for its result.
+    pub(super) late_ms: u64,
 }
 
 /// A `pengine-remoted` that runs.
@@ -171,11 +182,24 @@ impl World {
 
     /// Sends a call to a remote node. Without an open channel it gets no result.
     pub(super) fn call_remote(&mut self, host: u32, remote: u32, call: AgentCall) {
-        if let Some(channel) = self.reach(host, remote) {
-            let sender = Sender { host, channel, call: call.id };
+        let Some(&Link::Open(channel, _)) = self.link(host, remote) else { return };
+        let sender = Sender { host, channel, call: call.id };
+        let late_ms = self.now + u64::from(call.timeout_ms) + LATE_MS;
+        self.daemon_mut(host).unwrap().remote_calls.insert(call.id, RemoteCall { remote, sender, late_ms });
+        if self.reach(host, remote).is_some() {
             self.machine_mut(remote).remote_daemon.as_mut().unwrap().waiting.push_back((sender, call));
             self.begin_waiting_calls(remote);
         }
+    }
+
+    /// The call of a host whose result is the first to be late.
+    pub(super) fn next_late_call(&self, host: u32) -> Option<RemoteCall> {
+        self.daemon(host)?.remote_calls.values().min_by_key(|call| call.late_ms).copied()
+    }
+
+    pub(super) fn give_up_late_call(&mut self, host: u32) {
+        let RemoteCall { remote, sender, .. } = self.next_late_call(host).unwrap();
+        self.answer_host(remote, sender, CallResult { end: CallEnd::TimedOut, ..exited(1) });
     }
 
     fn begin_waiting_calls(&mut self, remote: u32) {
@@ -211,7 +235,10 @@ impl World {
     }
 
     fn answer_host(&mut self, remote: u32, Sender { host, channel, call }: Sender, result: CallResult) {
-        if matches!(self.link(host, remote), Some(&Link::Open(open, _)) if open == channel) {
+        let Some(daemon) = self.daemon_mut(host) else { return };
+        // A new daemon uses the same numbers for its calls.
+        let awaited = daemon.remote_calls.extract_if(call..=call, |_, open| open.sender.channel == channel).next();
+        if awaited.is_some() && matches!(self.link(host, remote), Some(&Link::Open(open, _)) if open == channel) {
             self.post(host, NodeEvent::CallEnded(call, result));
         }
     }

@@ -21,6 +21,8 @@ pub enum Step {
     Write(u32),
     /// An agent ends, or finds that it has to go on.
     Agent(u32),
+    /// The daemon gives up a call that a remote node has not answered.
+    LateCall(u32),
     /// The daemon feeds its watchdog, and handles an input or its timers.
     Input(u32),
     /// The daemon carries out its next effect.
@@ -55,6 +57,7 @@ impl World {
             (machine.boots_at.or(machine.restarts_at), Step::Boot(node)),
             (machine.disk.deadline(), Step::Write(node)),
             (machine.next_agent().map(|(due_ms, _)| due_ms), Step::Agent(node)),
+            (self.next_late_call(node).map(|call| call.late_ms), Step::LateCall(node)),
             (machine.daemon.as_ref().and_then(|daemon| daemon.deadline()), Step::Input(node)),
         ];
         timers.into_iter().filter_map(|(due_ms, step)| Some((due_ms?, step)))
@@ -75,6 +78,7 @@ impl World {
             Step::Boot(node) => self.boot(node),
             Step::Write(node) => self.finish_write(node),
             Step::Agent(node) => self.advance_agent(node),
+            Step::LateCall(node) => self.give_up_late_call(node),
             Step::Input(node) => self.advance_daemon(node),
             Step::Effect(node) => self.carry_out_next(node),
         }

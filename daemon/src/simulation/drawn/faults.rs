@@ -77,6 +77,7 @@ fn recover(world: &mut World) {
     let end_ms = world.now + RECOVERY_MS;
     loop {
         world.start_what_is_down();
+        world.run_while(RECOVERY_MS, |world| world.nodes().any(|host| world.next_late_call(host).is_some()));
         world.come_to_rest();
         match world.is_whole() {
             Ok(()) => return,
@@ -147,4 +148,10 @@ fn a_new_host_finds_the_services_that_no_plan_probes() {
 #[test]
 fn a_late_result_does_not_bring_back_a_cancelled_monitor() {
     [2_194, 8_673].into_iter().for_each(live);
+}
+
+/// EXEC-4: in these lives, a remote node loses its power in maintenance, and only the monitor of an orphan can notice that.
+#[test]
+fn a_monitor_on_a_dead_remote_node_times_out() {
+    [1_952, 17_925].into_iter().for_each(live);
 }

@@ -130,7 +130,7 @@ pub fn before(world: &World, step: Step) -> Vec<Fault> {
             Some(place) => of_call(world, &world.all_calls[place]),
             None => Vec::new(),
         },
-        Step::Wait(_) | Step::Rings | Step::WatchdogReset(_) | Step::Boot(_) | Step::Input(_) => Vec::new(),
+        Step::Wait(_) | Step::Rings | Step::WatchdogReset(_) | Step::Boot(_) | Step::LateCall(_) | Step::Input(_) => Vec::new(),
     }
 }
 
