@@ -32,6 +32,7 @@ fn context(context: Value) -> Option<Fields> {
 }
 
 #[cfg(test)]
+#[allow(clippy::unwrap_used)]
 mod tests {
     use ciborium::cbor;
 
