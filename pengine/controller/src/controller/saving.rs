@@ -9,7 +9,7 @@
 
 mod fields;
 mod format_2;
-mod format_7;
+mod format_8;
 
 use std::io::{BufWriter, Read};
 
@@ -25,7 +25,7 @@ use super::{Controller, Error, State, Time};
 const MARK: &[u8] = b"pengine controller\n";
 const CHECKSUM_BYTES: usize = 16;
 /// It grows with each release that changes a saved type, so that earlier releases refuse what they would only read in part.
-const FORMAT: u32 = 8;
+const FORMAT: u32 = 9;
 
 impl Controller {
     /// All that the controller knows, with its open jobs and timers. This includes the parameters of resources, so it may have passwords.
@@ -106,15 +106,18 @@ fn present_state(saved: &[u8]) -> Result<Vec<u8>, Error> {
     let (stamp, _, state) = open(saved)?;
     match stamp.rsplit_once('/').and_then(|(_, format)| format.parse().ok()) {
         // Version 0.1.0. No release has the formats between 2 and 6.
-        Some(2) => migrated(state, |state| format_7::to_format_8(format_2::to_format_6(state)?)).ok_or(Error::Damaged),
-        Some(6 | 7) => migrated(state, format_7::to_format_8).ok_or(Error::Damaged),
-        Some(FORMAT) => {
-            let mut bytes = Vec::new();
-            DeflateDecoder::new(state).read_to_end(&mut bytes).map_err(|_| Error::Damaged)?;
-            Ok(bytes)
-        }
+        Some(2) => migrated(state, |state| format_8::to_format_9(format_2::to_format_6(state)?)).ok_or(Error::Damaged),
+        Some(6 | 7) => migrated(state, format_8::to_format_9).ok_or(Error::Damaged),
+        Some(8) => migrated(&inflated(state)?, format_8::to_format_9).ok_or(Error::Damaged),
+        Some(FORMAT) => inflated(state),
         _ => Err(Error::OtherVersion),
     }
+}
+
+fn inflated(state: &[u8]) -> Result<Vec<u8>, Error> {
+    let mut bytes = Vec::new();
+    DeflateDecoder::new(state).read_to_end(&mut bytes).map_err(|_| Error::Damaged)?;
+    Ok(bytes)
 }
 
 fn migrated(state: &[u8], migration: fn(Value) -> Option<Value>) -> Option<Vec<u8>> {

@@ -6,7 +6,7 @@ use super::fields::Fields;
 use crate::core::{DueRestart, StateChange};
 
 /// Otherwise the types have only got new variants, and fields with defaults.
-pub(super) fn to_format_8(state: Value) -> Option<Value> {
+pub(super) fn to_format_9(state: Value) -> Option<Value> {
     Some(Fields::of(state)?.change("core", |core| Fields::of(core)?.change("context", context))?.into())
 }
 
