@@ -129,7 +129,7 @@ impl AgentCall {
     pub const REMOTE: &'static str = "CRM_meta_on_remote";
     /// The parameter of a probe that may open its connection again, because the cluster has this node as its host (REMOTE-23).
     pub const MAY_RECONNECT: &'static str = "CRM_meta_may_reconnect";
-    /// The parameter of such a probe after a pause in which nobody can have started services by hand (NODE-51).
+    /// The parameter of such a probe after a pause that was too short for people to start services by hand (NODE-51).
     pub(crate) const AFTER_SHORT_PAUSE: &'static str = "CRM_meta_after_short_pause";
 
     /// The remote node on which the agent has to run. None if it runs on this machine.

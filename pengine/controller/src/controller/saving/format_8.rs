@@ -1,11 +1,11 @@
-//! Migrates the state that versions 0.1.1 and 0.1.2 have saved. They kept a due restart with the command that it waited for.
+//! Migrates the state that versions up to 0.1.2 have saved. They kept a due restart with the command that it waited for.
 
 use ciborium::Value;
 
 use super::fields::Fields;
 use crate::core::{DueRestart, StateChange};
 
-/// Otherwise the types have only got new variants, and fields with defaults.
+/// Nothing else needs a migration since format 6, because the types have only got new variants, and fields with defaults.
 pub(super) fn to_format_9(state: Value) -> Option<Value> {
     Some(Fields::of(state)?.change("core", |core| Fields::of(core)?.change("context", context))?.into())
 }

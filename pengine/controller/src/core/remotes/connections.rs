@@ -194,7 +194,7 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     } else {
         resumed_operations(context, node, continues && operation.transition == NO_TRANSITION)
     };
-    // A probe may have to wait for other nodes, and the loss of the host would meanwhile get the node fenced.
+    // A new probe may have to wait for other nodes. If the host were lost meanwhile, the remote node would be fenced.
     let keeps_stopped = operation.parameters.contains_key(AgentCall::AFTER_SHORT_PAUSE);
     let is_known = |history: ElementRef<'_>| {
         let instance = history.id().unwrap_or_default();

@@ -238,7 +238,7 @@ impl SharedState {
         self.remotes.monitors.clear();
         self.copies = AttributeCopies::default();
         self.successions = Successions::default();
-        // The nodes would not hear when these are done.
+        // Beside an older node these changes are not shared, so the entries would never be removed.
         self.due_restarts.clear();
         for node in std::mem::take(&mut self.reports).keys() {
             self.forgo_probes_of(node);

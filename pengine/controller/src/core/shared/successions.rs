@@ -1,8 +1,10 @@
 //! Which daemons continue the work of one whose node was fenced (STON-36).
 //!
-//! A daemon may continue in a cluster that doesn't know of the fencing yet, and then brings the record of an unfencing that no longer
-//! holds. The fencing may become known much later, from another partition or from a memo. By then the node may have been unfenced
-//! again, so its name is not enough. A succession is therefore named by the run of the last daemon that began without a state.
+//! A succession is a daemon that has started afresh, and all that have continued after it. It is named by the run of the first one.
+//!
+//! A daemon may continue in a cluster that doesn't know of the fencing yet, and so keep an outdated `#node-unfenced`. The news may
+//! come much later, from another partition or from a memo. By then the node may have started afresh and been unfenced. So the news
+//! names the succession that was fenced, and not just the node.
 
 use std::collections::{BTreeMap, BTreeSet};
 
