@@ -180,6 +180,18 @@ fn never_begins(plan: &Plan<'_>, side: Side) -> bool {
     parts.any(is_stuck)
 }
 
+/// The nodes that a colocation takes for this one. A remote node without an entry in the configuration has no `#uname` until it
+/// is online, and all such nodes match each other (COLO-46, COLO-47). A cluster starts nothing there before it has decided again
+/// (REMOTE-24).
+fn nodes_like(plan: &Plan<'_>, node: usize) -> Vec<usize> {
+    let cluster = plan.cluster;
+    let lacks_name = |node: usize| {
+        let is_unlisted = cluster.link(node).is_some_and(|link| link.node(&cluster.node_name(node)).is_none());
+        is_unlisted && !cluster.accepts_actions(node)
+    };
+    cluster.nodes().filter(|&other| other == node || lacks_name(node) && lacks_name(other)).collect()
+}
+
 /// Mandatory colocations with this score.
 fn colocations<'p>(plan: &'p Plan<'_>, wanted: &'static str) -> impl Iterator<Item = Pair> + 'p {
     plan.cluster.constraints.iter().filter_map(move |constraint| match *constraint {
@@ -304,12 +316,12 @@ proptest! {
         for pair in colocations(&plan, "INFINITY").filter(counts) {
             let begins = actions(&plan, pair.dependent, Side::dependent(pair).begin());
             for begin in begins.into_iter().filter(|begin| is_placed(&plan, begin)) {
-                let node: Vec<usize> = plan.node_of(begin).into_iter().collect();
+                let nodes = plan.node_of(begin).map_or_else(Vec::new, |node| nodes_like(&plan, node));
                 let primary = Side::primary(pair);
                 let is_excused = is_only_partly_blocked(&plan, pair.primary)
                     || never_begins(&plan, primary)
                     || plan.may_lack_partners(pair.primary);
-                prop_assert!(is_excused || will_be_active(&plan, primary, &node), "{} without {:?}", begin.key(), primary);
+                prop_assert!(is_excused || will_be_active(&plan, primary, &nodes), "{} without {:?}", begin.key(), primary);
             }
         }
     }
