@@ -63,7 +63,7 @@ impl<'j> Judge<'j> {
                     Nodes::Any => BTreeSet::new(),
                     Nodes::Exactly(words) | Nodes::Among(words) | Nodes::AtLeast(words) => self.names.all_nodes(words)?,
                 };
-                self.find_misplaced(*resource, *role, |found| match nodes {
+                self.find_misplaced(*resource, *role, &wanted, |found| match nodes {
                     Nodes::Any => !found.is_empty(),
                     Nodes::Exactly(_) => *found == wanted,
                     Nodes::AtLeast(_) => found.is_superset(&wanted),
@@ -76,11 +76,12 @@ impl<'j> Judge<'j> {
             Expectation::Together { resource, other, is_wanted } => {
                 let mut misses = Vec::new();
                 for primitive in self.names.primitives(*other)? {
-                    let there = self.nodes_of(primitive, Role::Running);
+                    let unnamed = BTreeSet::new();
+                    let there = self.places_of(primitive, Role::Running, &unnamed);
                     let fits = |found: &BTreeSet<&str>| {
                         if *is_wanted { !found.is_empty() && found.is_subset(&there) } else { found.is_disjoint(&there) }
                     };
-                    let miss = self.find_misplaced(*resource, Role::Running, fits)?;
+                    let miss = self.find_misplaced(*resource, Role::Running, &unnamed, fits)?;
                     misses.extend(miss.map(|miss| Miss {
                         message: format!("{}, and {}", miss.message, self.present_state_of(primitive)),
                         ..miss
@@ -181,16 +182,17 @@ impl<'j> Judge<'j> {
         &self,
         resource: Word<'_>,
         role: Role,
+        named: &BTreeSet<&str>,
         fits: impl Fn(&BTreeSet<&str>) -> bool,
     ) -> Result<Option<Miss>, Objection> {
-        self.find_primitive(resource, role, |primitive| !fits(&self.nodes_of(primitive, role)))
+        self.find_primitive(resource, role, |primitive| !fits(&self.places_of(primitive, role, named)))
     }
 
     /// Finds a primitive with an instance on one of these nodes, or on any. One that has started only in part is not stopped.
     fn find_present(&self, resource: Word<'_>, role: Role, nodes: &BTreeSet<&str>) -> Result<Option<Miss>, Objection> {
         self.find_primitive(resource, role, |primitive| {
             let mut found = self.agents.instances(primitive).filter(|(_, found)| role == Role::Running || has_role(found, role));
-            found.any(|((_, node), _)| nodes.is_empty() || nodes.contains(node.as_str()))
+            found.any(|((_, node), _)| nodes.is_empty() || nodes.contains(self.place(node, nodes)))
         })
     }
 
@@ -208,6 +210,26 @@ impl<'j> Judge<'j> {
         self.agents.instances(primitive).filter(|(_, found)| has_role(found, role)).map(|((_, node), _)| node.as_str()).collect()
     }
 
+    fn places_of<'c>(&self, primitive: &'c str, role: Role, named: &BTreeSet<&str>) -> BTreeSet<&'c str>
+    where
+        'j: 'c,
+    {
+        self.nodes_of(primitive, role).into_iter().map(|node| self.place(node, named)).collect()
+    }
+
+    /// What runs on a bundle node counts as running on the host of its container, unless an expectation names the bundle node.
+    fn place<'c>(&self, node: &'c str, named: &BTreeSet<&str>) -> &'c str
+    where
+        'j: 'c,
+    {
+        self.host_of(node).filter(|_| !named.contains(node)).unwrap_or(node)
+    }
+
+    fn host_of(&self, bundle_node: &str) -> Option<&'j str> {
+        let container = self.names.containers.get(bundle_node)?;
+        self.agents.instances(container).next().map(|((_, host), _)| host.as_str())
+    }
+
     /// For example `db is promoted on alice, and is running on bob, carol`.
     fn state_of(&self, primitive: &str) -> String {
         format!("{}{}", self.tense("", "once the cluster is stable, "), self.present_state_of(primitive))
@@ -221,8 +243,9 @@ impl<'j> Judge<'j> {
             ("has started only in part", broken.map(|((_, node), _)| node.as_str()).collect()),
         ];
         let states = states.into_iter().filter(|(_, nodes)| !nodes.is_empty());
-        let parts: Vec<String> =
-            states.map(|(state, nodes)| format!("{state} on {}", Vec::from_iter(nodes).join(", "))).collect();
+        let with_host = |node: &str| self.host_of(node).map_or_else(|| node.to_owned(), |host| format!("{node} (on {host})"));
+        let list = |nodes: BTreeSet<&str>| Vec::from_iter(nodes.into_iter().map(with_host)).join(", ");
+        let parts: Vec<String> = states.map(|(state, nodes)| format!("{state} on {}", list(nodes))).collect();
         let state = if parts.is_empty() { "is stopped".to_owned() } else { parts.join(", and ") };
         format!("{primitive} {state}")
     }

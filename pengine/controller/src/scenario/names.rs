@@ -20,6 +20,8 @@ pub(super) struct Names {
     pub nodes: BTreeSet<String>,
     /// The remote, guest and bundle nodes, and whether a resource launches them.
     pub remotes: BTreeMap<String, bool>,
+    /// The container of each bundle node.
+    pub containers: BTreeMap<String, String>,
     /// Removed resources stay here, so that a scenario can expect their stop.
     resources: BTreeMap<String, Resource>,
     tickets: BTreeSet<String>,
@@ -40,6 +42,9 @@ impl Names {
         self.nodes = configured_nodes(cib).filter_map(|node| node.attr("uname")).map(str::to_owned).collect();
         self.remotes = configured_remotes(cib.root()).into_iter().map(|remote| (remote.name, remote.is_guest)).collect();
         self.nodes.retain(|node| !self.remotes.contains_key(node));
+        let bundles = || elements().filter(|element| element.name() == "bundle");
+        let with_container = |node: &String| Some((node.clone(), bundles().find_map(|bundle| container_of(node, bundle))?));
+        self.containers.extend(self.remotes.keys().filter_map(with_container));
         self.tickets.extend(values("ticket"));
         self.attributes.extend(["attribute", "score-attribute", "node-attribute"].into_iter().flat_map(values));
         let resources = elements().filter(|element| is_resource(element.name()));
@@ -123,6 +128,14 @@ impl Resource {
         });
         Self { primitives: primitives.map(str::to_owned).collect(), is_promotable }
     }
+}
+
+/// The container that a node is in, if it is one of this bundle (RSC-110).
+fn container_of(node: &str, bundle: ElementRef<'_>) -> Option<String> {
+    let id = bundle.id()?;
+    let offset: u32 = node.strip_prefix(id)?.strip_prefix('-')?.parse().ok()?;
+    let runtime = bundle.children().map(ElementRef::name).find(|name| matches!(*name, "podman" | "docker"))?;
+    Some(format!("{id}-{runtime}-{offset}"))
 }
 
 fn unknown<'n>(what: &'static str, word: Word<'_>, known: impl Iterator<Item = &'n String> + Clone) -> Objection {

@@ -204,6 +204,9 @@ impl<'c> World<'c> {
                 if *role == EngineRole::Promoted { Outcome::Promoted } else { Outcome::Running },
             );
         }
+        for container in &course.containers {
+            agents.set(container.clone(), Outcome::Running);
+        }
         diary.actions.extend(course.steps.iter().filter(|step| step.act != Act::Reload).enumerate().map(|(at, step)| {
             let (verb, search::Step { subject, node, .. }) = (verb_of(step.act), step);
             Action {

@@ -88,3 +88,28 @@ fn the_search_finds_what_a_mutation_has_changed() {
     assert_eq!(faults, [0; 0], "these seeds have answers that don't work, or do harm");
     assert!(missed.len() * 20 <= count, "more than 5 % are missed: {missed:?}");
 }
+
+#[test]
+fn a_bundle_runs_on_the_host_of_its_container() {
+    let cib = Cib::parse(
+        "<cib validate-with='pacemaker-4.0' epoch='1' num_updates='0' admin_epoch='0' have-quorum='1'><configuration>\
+         <crm_config><cluster_property_set id='options'><nvpair id='off' name='fencing-enabled' value='false'/>\
+         </cluster_property_set></crm_config><nodes><node id='1' uname='alice'/><node id='2' uname='bob'/></nodes>\
+         <resources><primitive id='vip' class='ocf' provider='heartbeat' type='Dummy'/>\
+         <bundle id='box'><podman image='web' replicas='1'/><network control-port='3123'/>\
+         <primitive id='web' class='ocf' provider='heartbeat' type='Dummy'/></bundle></resources>\
+         <constraints><rsc_location id='home' rsc='box' node='alice' score='100'/>\
+         <rsc_location id='vip-home' rsc='vip' node='alice' score='100'/></constraints></configuration><status>\
+         <node_state id='1' uname='alice' in_ccm='true' crmd='online' join='member' expected='member'/>\
+         <node_state id='2' uname='bob' in_ccm='true' crmd='online' join='member' expected='member'/></status></cib>",
+    )
+    .unwrap();
+    let settings = Settings { now: NOW, ..Settings::default() };
+    let holds = |expectation: &str| Question::default().expect(expectation).answer(&cib, &settings).unwrap().holds;
+    for expectation in ["box on alice", "web on alice", "web on box-0", "box not on bob", "vip with box"] {
+        assert!(holds(expectation), "{expectation}");
+    }
+    for expectation in ["box not on alice", "web not on box-0", "box on bob", "vip not with box"] {
+        assert!(!holds(expectation), "{expectation}");
+    }
+}

@@ -54,6 +54,9 @@ pub struct Course {
     pub online: BTreeMap<String, bool>,
     /// Whether there is quorum at the end.
     pub has_quorum: bool,
+    /// The containers of bundle nodes that are active at the end, with their hosts.
+    #[doc(hidden)]
+    pub containers: BTreeSet<(String, String)>,
     /// Where the services were at first.
     pub(crate) first_places: Places,
     /// The nodes that wait for a fencing that nobody can carry out.
@@ -168,6 +171,12 @@ impl Observer for Recorder<'_> {
         let online = cluster.nodes.iter().map(|(_, node)| node).filter(|node| node.online);
         course.online = online.map(|node| (node.name.clone(), node.standby)).collect();
         course.has_quorum = cluster.has_quorum;
+        let bundle_nodes = cluster.nodes.iter().map(|(node, _)| node).filter(|&node| cluster.is_bundle_node(node));
+        course.containers = bundle_nodes
+            .filter_map(|node| cluster.launcher_of(node))
+            .flat_map(|container| cluster[container].active_on.iter().map(move |&host| (container, host)))
+            .map(|(container, host)| (cluster[container].xml_id.to_string(), cluster[host].name.clone()))
+            .collect();
         let unmanaged = leaves(cluster).filter(|&leaf| !cluster[leaf].managed);
         course.unmanaged = unmanaged.map(|leaf| service_of(cluster, leaf).to_owned()).collect();
         let clones = cluster.top.iter().filter(|&&top| cluster[top].is_clone() && !cluster[top].removed);
