@@ -180,9 +180,9 @@ fn never_begins(plan: &Plan<'_>, side: Side) -> bool {
     parts.any(is_stuck)
 }
 
-/// The nodes that a colocation takes for this one. A remote node without an entry in the configuration has no `#uname` until it
-/// is online, and all such nodes match each other (COLO-46, COLO-47). A cluster starts nothing there before it has decided again
-/// (REMOTE-24).
+/// The nodes that a colocation can't tell from this one. A remote node without an entry in the configuration has no `#uname`
+/// until it is online, and all such nodes match each other (COLO-46, COLO-47). A real cluster decides again when such a node
+/// connects, before it starts anything there (REMOTE-24).
 fn nodes_like(plan: &Plan<'_>, node: usize) -> Vec<usize> {
     let cluster = plan.cluster;
     let lacks_name = |node: usize| {

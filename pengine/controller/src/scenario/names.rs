@@ -130,7 +130,7 @@ impl Resource {
     }
 }
 
-/// The container that a node is in, if it is one of this bundle (RSC-110).
+/// The name of a bundle node's container (RSC-110). None if the node doesn't belong to this bundle.
 fn container_of(node: &str, bundle: ElementRef<'_>) -> Option<String> {
     let id = bundle.id()?;
     let offset: u32 = node.strip_prefix(id)?.strip_prefix('-')?.parse().ok()?;
