@@ -40,11 +40,10 @@ impl Names {
         let elements = || cib.root().child("configuration").into_iter().flat_map(ElementRef::descendants);
         let values = |name| elements().filter_map(move |element| element.attr(name)).map(str::to_owned);
         self.nodes = configured_nodes(cib).filter_map(|node| node.attr("uname")).map(str::to_owned).collect();
-        self.remotes = configured_remotes(cib.root()).into_iter().map(|remote| (remote.name, remote.is_guest)).collect();
+        let remotes = configured_remotes(cib.root());
+        self.remotes = remotes.iter().map(|remote| (remote.name.clone(), remote.is_guest)).collect();
         self.nodes.retain(|node| !self.remotes.contains_key(node));
-        let bundles = || elements().filter(|element| element.name() == "bundle");
-        let with_container = |node: &String| Some((node.clone(), bundles().find_map(|bundle| container_of(node, bundle))?));
-        self.containers.extend(self.remotes.keys().filter_map(with_container));
+        self.containers.extend(remotes.into_iter().filter_map(|remote| Some((remote.name, remote.container?))));
         self.tickets.extend(values("ticket"));
         self.attributes.extend(["attribute", "score-attribute", "node-attribute"].into_iter().flat_map(values));
         let resources = elements().filter(|element| is_resource(element.name()));
@@ -128,14 +127,6 @@ impl Resource {
         });
         Self { primitives: primitives.map(str::to_owned).collect(), is_promotable }
     }
-}
-
-/// The name of a bundle node's container (RSC-110). None if the node doesn't belong to this bundle.
-fn container_of(node: &str, bundle: ElementRef<'_>) -> Option<String> {
-    let id = bundle.id()?;
-    let offset: u32 = node.strip_prefix(id)?.strip_prefix('-')?.parse().ok()?;
-    let runtime = bundle.children().map(ElementRef::name).find(|name| matches!(*name, "podman" | "docker"))?;
-    Some(format!("{id}-{runtime}-{offset}"))
 }
 
 fn unknown<'n>(what: &'static str, word: Word<'_>, known: impl Iterator<Item = &'n String> + Clone) -> Objection {

@@ -2,10 +2,10 @@
 
 use crate::cib::{Cib, ElementRef};
 use crate::read::nodes::is_connection;
-use crate::read::resources::bundle_config::node_count;
+use crate::read::resources::bundle_config::containers_of_nodes;
 
 /// The scheduler uses far fewer replicas, so a mistyped number must not cost memory here.
-const MOST_REPLICAS: u32 = 1_000;
+const MOST_REPLICAS: usize = 1_000;
 
 /// A remote, guest or bundle node of a configuration.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -15,6 +15,8 @@ pub struct ConfiguredRemote {
     pub name: String,
     /// A resource starts it.
     pub is_guest: bool,
+    /// The container that it is in, if it is a bundle node.
+    pub container: Option<String>,
 }
 
 /// The remote, guest and bundle nodes that the resources below the root of a CIB define.
@@ -22,20 +24,23 @@ pub struct ConfiguredRemote {
 #[doc(hidden)]
 pub fn configured_remotes(root: ElementRef<'_>) -> Vec<ConfiguredRemote> {
     let resources = root.child("configuration").and_then(|configuration| configuration.child("resources"));
+    let guest = |name: &str| ConfiguredRemote { name: name.to_owned(), is_guest: true, container: None };
     let mut remotes = Vec::new();
     for resource in resources.into_iter().flat_map(ElementRef::children) {
         let id = resource.id().unwrap_or_default();
-        let guests: Vec<String> = match resource.name() {
+        match resource.name() {
             "primitive" if is_connection(resource) => {
-                remotes.push(ConfiguredRemote { name: id.to_owned(), is_guest: false });
-                continue;
+                remotes.push(ConfiguredRemote { name: id.to_owned(), is_guest: false, container: None });
             }
-            "primitive" => guest_of(resource).map(str::to_owned).into_iter().collect(),
-            "group" => resource.children().filter_map(guest_of).map(str::to_owned).collect(),
-            "bundle" => (0..node_count(resource).min(MOST_REPLICAS)).map(|offset| format!("{id}-{offset}")).collect(),
-            _ => continue,
-        };
-        remotes.extend(guests.into_iter().map(|name| ConfiguredRemote { name, is_guest: true }));
+            "primitive" => remotes.extend(guest_of(resource).map(guest)),
+            "group" => remotes.extend(resource.children().filter_map(guest_of).map(guest)),
+            "bundle" => {
+                remotes.extend(containers_of_nodes(resource).take(MOST_REPLICAS).enumerate().map(|(offset, container)| {
+                    ConfiguredRemote { name: format!("{id}-{offset}"), is_guest: true, container: Some(container) }
+                }))
+            }
+            _ => {}
+        }
     }
     remotes
 }

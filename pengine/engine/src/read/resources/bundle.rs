@@ -166,7 +166,7 @@ fn build_container(
     replica: &Replica,
     host_options: &str,
 ) -> Option<ResourceId> {
-    let id = xml_id(&format!("{}-{}-{}", config.id, config.technology, replica.offset));
+    let id = config.container_id(replica.offset);
     let per_replica = config.mounts.iter().filter(|mount| mount.per_replica);
     let sources: Vec<_> = per_replica.map(|mount| format!("{}/{}-{}", mount.source, config.id, replica.offset)).collect();
     let (mount_points, run_options) = (sources.join(","), config.run_options(replica, host_options));

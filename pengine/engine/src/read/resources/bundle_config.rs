@@ -1,6 +1,6 @@
 //! Reads the configuration of a bundle, and derives the options of its containers (RSC-100 to RSC-111).
 
-use crate::cib::{ElementRef, leading_integer, parse_bool};
+use crate::cib::{ElementRef, leading_integer, parse_bool, xml_id};
 use crate::model::Replica;
 
 /// The default port of connections.
@@ -34,9 +34,10 @@ pub(super) struct Mount {
     pub per_replica: bool,
 }
 
-/// How many nodes a bundle has. Without a resource inside it has none.
-pub(crate) fn node_count(bundle: ElementRef<'_>) -> u32 {
-    BundleConfig::read(bundle).filter(|config| config.content.is_some()).map_or(0, |config| config.replica_count)
+/// The containers of a bundle's nodes, by their offsets. Without a resource inside, a bundle has no nodes.
+pub(crate) fn containers_of_nodes(bundle: ElementRef<'_>) -> impl Iterator<Item = String> {
+    let config = BundleConfig::read(bundle).filter(|config| config.content.is_some());
+    config.into_iter().flat_map(|config| (0..config.replica_count).map(move |offset| config.container_id(offset)))
 }
 
 impl<'c> BundleConfig<'c> {
@@ -72,6 +73,11 @@ impl<'c> BundleConfig<'c> {
             self.per_host = 1;
         }
         Some(())
+    }
+
+    /// The id of a replica's container (RSC-110).
+    pub fn container_id(&self, offset: u32) -> String {
+        xml_id(&format!("{}-{}-{offset}", self.id, self.technology))
     }
 
     pub fn control_port(&self) -> &'c str {
