@@ -59,6 +59,8 @@ pub struct Course {
     pub containers: BTreeSet<(String, String)>,
     /// Where the services were at first.
     pub(crate) first_places: Places,
+    /// The fence devices.
+    pub(crate) devices: BTreeSet<String>,
     /// The nodes that wait for a fencing that nobody can carry out.
     pub(crate) unfenced: BTreeSet<String>,
     /// The services that are unmanaged or blocked at the end, on any node.
@@ -157,6 +159,10 @@ fn add_digests(cib: &mut Cib, settings: &Settings) {
     digests.iter().for_each(|(entry, digest)| cib.tree_mut().set(*entry, "op-digest", digest));
 }
 
+fn devices_of(cluster: &Cluster) -> impl Iterator<Item = &str> {
+    cluster.resources.iter().filter(|(_, resource)| resource.fencing_device).map(|(_, device)| device.xml_id.as_str())
+}
+
 struct Recorder<'h> {
     course: Option<Course>,
     /// The instances that are active although their clones have no room for them. If they are unmanaged, they stay.
@@ -166,7 +172,11 @@ struct Recorder<'h> {
 
 impl Observer for Recorder<'_> {
     fn state(&mut self, cluster: &Cluster) {
-        let first = || Course { first_places: Services::in_cluster(cluster).into_places(), ..Course::default() };
+        let first = || Course {
+            first_places: Services::in_cluster(cluster).into_places(),
+            devices: devices_of(cluster).map(str::to_owned).collect(),
+            ..Course::default()
+        };
         let course = self.course.get_or_insert_with(first);
         let online = cluster.nodes.iter().map(|(_, node)| node).filter(|node| node.online);
         course.online = online.map(|node| (node.name.clone(), node.standby)).collect();
@@ -192,8 +202,7 @@ impl Observer for Recorder<'_> {
     }
 
     fn events(&mut self, cluster: &Cluster, events: &[Event]) {
-        let devices = cluster.resources.iter().filter(|(_, resource)| resource.fencing_device);
-        let devices: BTreeSet<&str> = devices.map(|(_, device)| device.xml_id.as_str()).collect();
+        let devices: BTreeSet<&str> = devices_of(cluster).collect();
         let step = |(at, event): (usize, &Event)| {
             let (act, subject, node) = match event {
                 Event::Resource { name, operation, node, .. } => (Act::of_operation(operation)?, base_name(name), node),

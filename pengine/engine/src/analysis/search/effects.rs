@@ -67,10 +67,12 @@ impl SideEffect {
 /// have brought a service up.
 pub(super) fn side_effects(without: &Course, with: &Course, subjects: &BTreeSet<&str>) -> Vec<SideEffect> {
     let (old_steps, new_steps) = (steps_by_primitive(without), steps_by_primitive(with));
-    let devices = without.steps.iter().chain(&with.steps).filter(|step| step.is_of_device).map(|step| step.subject.as_str());
-    let devices: BTreeSet<&str> = devices.collect();
-    let names: BTreeSet<&str> = old_steps.keys().chain(new_steps.keys()).copied().collect();
-    let changed = names.into_iter().filter(|name| old_steps.get(name) != new_steps.get(name));
+    let is_device = |name: &str| without.devices.contains(name) || with.devices.contains(name);
+    let names = old_steps.keys().chain(new_steps.keys()).copied();
+    let mut changed: BTreeSet<&str> = names.filter(|name| old_steps.get(name) != new_steps.get(name)).collect();
+    // A service that goes down with a fenced node has no step of its own.
+    let runs = |course: &Course, name: &str| course.places.get(name).is_some_and(|places| !places.is_empty());
+    changed.extend(without.places.keys().map(String::as_str).filter(|name| runs(without, name) && !runs(with, name)));
     let effect = |name: &str| {
         let [first, old, new] =
             [&with.first_places, &without.places, &with.places].map(|places| places.get(name).cloned().unwrap_or_default());
@@ -103,7 +105,7 @@ pub(super) fn side_effects(without: &Course, with: &Course, subjects: &BTreeSet<
             () => return None,
         })
     };
-    changed.filter(|name| !subjects.contains(name) && !devices.contains(name)).filter_map(effect).collect()
+    changed.into_iter().filter(|name| !subjects.contains(name) && !is_device(name)).filter_map(effect).collect()
 }
 
 /// Whether a change meets the expectations only by taking away one of their resources, or its primary. "No stop" also holds for a
