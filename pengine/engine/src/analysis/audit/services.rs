@@ -58,6 +58,10 @@ impl Services {
             if cluster[leaf].failed && cluster[leaf].blocked {
                 continue;
             }
+            // A bundle is where its containers are. An address can be left without one, and a connection can be on another node.
+            if service != cluster[leaf].xml_id && !cluster[leaf].replica_container {
+                continue;
+            }
             for &node in cluster[leaf].active_on.iter().filter(|&&node| serves(cluster, leaf, node)) {
                 let role = places.entry(cluster[node].name.clone()).or_default();
                 *role = (*role).max(cluster[leaf].role);
