@@ -1,6 +1,6 @@
 //! Daemons that crash, and are restarted by their service manager (NODE-50 to NODE-53).
 
-use pengine_control::{Lifetime, NodeChange, Request, ResourceChange};
+use pengine_control::{ExtendedRequest, Lifetime, NodeChange, Reply, Request, ResourceChange};
 use pengine_controller::compat::RequestDetails;
 
 use super::{check_services, usual, whole};
@@ -211,6 +211,26 @@ fn a_restart_during_a_start_outlasts_crashes() {
         after.iter().for_each(|&node| world.crash_daemon(node));
         world.run_for(60_000);
         assert_eq!((world.calls("slow", "stop").len(), world.active("slow")), (1, vec![3]), "{before:?}, then {after:?}");
+    }
+}
+
+/// EXEC-37: an instance is still starting when its restart is requested. The others are left alone.
+#[test]
+fn a_restart_on_one_node_during_a_start_is_not_lost() {
+    for crashes in [&[][..], &[3], &[1], &[1, 2, 3]] {
+        let mut world = whole("primitive slow Dummy\nclone slows slow meta target-role=Stopped");
+        world.fault(None, "slow", "start", Fault::Takes(8_000));
+        world.change(1, resource_change("slows", ResourceChange::Start));
+        world.run_until(5_000, |world| world.is_calling("slow", "start"));
+        world.run_for(1_000);
+        let restart = ExtendedRequest::RestartOn { resource: "slows".to_owned(), node: "n3".to_owned(), dry_run: false };
+        let reply = world.ask_extended(2, restart);
+        assert!(matches!(reply, Reply::Changed { .. }), "{reply:?}");
+        world.run_for(100);
+        crashes.iter().for_each(|&node| world.crash_daemon(node));
+        world.run_for(60_000);
+        let stopped: Vec<u32> = world.calls("slow", "stop").iter().map(|call| call.node).collect();
+        assert_eq!((stopped, world.active("slow")), (vec![3], vec![1, 2, 3]), "{crashes:?}");
     }
 }
 
