@@ -30,6 +30,15 @@ primitive mail Dummy
 location mail-on-carol mail 50: carol
 ";
 
+/// A bundle with one replica.
+const BOX: &str = "node alice
+node bob
+primitive fence stonith:fence_sbd
+primitive app Dummy op monitor interval=10s
+bundle box podman image=app network control-port=3121 primitive app
+location box-on-alice box 50: alice
+";
+
 fn pengine(folder: &Path, words: &[&str]) -> (i32, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_pengine")).args(words).current_dir(folder).output().unwrap();
     (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
@@ -40,7 +49,7 @@ fn folder_with(scenarios: &[(&str, &str)]) -> tempfile::TempDir {
     let folder = tempfile::tempdir().unwrap();
     let watchdog = DB.replace("primitive fence stonith:fence_sbd", "property stonith-watchdog-timeout=10s");
     let excerpt = "primitive a Dummy\nproperty stonith-enabled=false";
-    let clusters = [("web.crm", WEB), ("db.crm", DB), ("watchdog.crm", &watchdog), ("excerpt.crm", excerpt)];
+    let clusters = [("web.crm", WEB), ("db.crm", DB), ("box.crm", BOX), ("watchdog.crm", &watchdog), ("excerpt.crm", excerpt)];
     for (name, text) in clusters.iter().chain(scenarios) {
         let path = folder.path().join(name);
         fs::create_dir_all(path.parent().unwrap()).unwrap();
@@ -368,6 +377,27 @@ fn what_would_take_too_long_is_refused() {
             (&format!("cluster excerpt.crm; nodes {}; expect a on n1", nodes.join(" ")), 2, "at most 256 nodes"),
             ("cluster web.crm; wait 8760h; expect web on alice", 2, "more than 2000000 steps"),
             ("cluster /dev/zero; expect web on alice", 1, "more than 500 MiB"),
+        ],
+    );
+}
+
+#[test]
+fn a_bundle_and_its_actions_are_on_the_hosts_of_its_containers() {
+    all_pass(&[
+        "cluster box.crm; expect box on alice; expect app on box-0; expect start box on alice; expect no start box on bob",
+        "cluster box.crm; fail app; expect stop app on alice before start app on alice",
+        "cluster box.crm; standby alice; expect box not on alice; expect stop box on alice before start box on bob",
+        "cluster box.crm; standby alice; expect no stop box on bob; expect no start box on alice",
+        "cluster box.crm; fail node alice; expect start box on bob; expect no start box on alice",
+        "cluster box.crm; stop box; expect box stopped",
+        "cluster box.crm; stop app; expect app stopped; expect app not on alice",
+    ]);
+    all_end_with(
+        1,
+        &[
+            ("cluster box.crm; expect box not on alice", 2, "box-0 (on alice)"),
+            ("cluster box.crm; standby alice; expect no stop box on alice", 3, "stop app"),
+            ("cluster box.crm; stop app; expect box stopped", 3, "box-podman-0 is running on alice"),
         ],
     );
 }

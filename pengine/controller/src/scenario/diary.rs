@@ -1,6 +1,6 @@
 //! What the cluster has done since the events that the next expectations are about.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -154,12 +154,15 @@ impl Diary {
 pub(super) struct Selection {
     pub verb: Verb,
     pub subjects: Vec<String>,
-    pub node: Option<String>,
+    /// Without any, the node doesn't matter.
+    pub nodes: BTreeSet<String>,
 }
 
 impl Selection {
     pub fn includes(&self, verb: Verb, subject: &str, node: &str) -> bool {
-        self.verb == verb && self.node.as_ref().is_none_or(|own| own == node) && self.subjects.iter().any(|own| own == subject)
+        self.verb == verb
+            && (self.nodes.is_empty() || self.nodes.contains(node))
+            && self.subjects.iter().any(|own| own == subject)
     }
 
     pub fn among<'d>(&self, diary: &'d Diary) -> impl Iterator<Item = &'d Action> {

@@ -143,7 +143,11 @@ impl<'j> Judge<'j> {
             Verb::Promote | Verb::Demote => self.names.promotable_primitives(target.name)?.to_vec(),
             Verb::Start | Verb::Stop | Verb::Migrate => self.names.primitives(target.name)?.to_vec(),
         };
-        Ok(Selection { verb, subjects, node: self.names.optional_node(target.node)?.map(str::to_owned) })
+        let anywhere = Selection { verb, subjects, nodes: BTreeSet::new() };
+        let Some(node) = self.names.optional_node(target.node)? else { return Ok(anywhere) };
+        let in_containers = anywhere.among(self.diary).filter(|action| self.host_during(action) == Some(node));
+        let nodes = in_containers.map(|action| action.node.clone()).chain([node.to_owned()]).collect();
+        Ok(Selection { nodes, ..anywhere })
     }
 
     /// An action of `first` that had not ended when one of `then` began, and that one.
@@ -188,19 +192,27 @@ impl<'j> Judge<'j> {
         self.find_primitive(resource, role, |primitive| !fits(&self.places_of(primitive, role, named)))
     }
 
-    /// Finds a primitive with an instance on one of these nodes, or on any. One that has started only in part is not stopped.
+    /// Finds a primitive with an instance on one of these nodes, or on any. One that has started only in part is not stopped, and
+    /// neither is a bundle with a running container.
     fn find_present(&self, resource: Word<'_>, role: Role, nodes: &BTreeSet<&str>) -> Result<Option<Miss>, Objection> {
-        self.find_primitive(resource, role, |primitive| {
+        let is_present = |primitive: &str| {
             let mut found = self.agents.instances(primitive).filter(|(_, found)| role == Role::Running || has_role(found, role));
             found.any(|((_, node), _)| nodes.is_empty() || nodes.contains(self.place(node, nodes)))
-        })
+        };
+        let container = || self.names.containers_of(resource).iter().find(|container| is_present(container));
+        Ok(self
+            .find_primitive(resource, role, is_present)?
+            .or_else(|| container().filter(|_| role == Role::Running).map(|container| self.miss_of(container))))
     }
 
     fn find_primitive(&self, resource: Word<'_>, role: Role, is_wrong: impl Fn(&str) -> bool) -> Result<Option<Miss>, Objection> {
         let primitives =
             if role == Role::Running { self.names.primitives(resource)? } else { self.names.promotable_primitives(resource)? };
-        let wrong = primitives.iter().find(|primitive| is_wrong(primitive));
-        Ok(wrong.map(|primitive| Miss { message: self.state_of(primitive), question: Question::Primitive(primitive.clone()) }))
+        Ok(primitives.iter().find(|primitive| is_wrong(primitive)).map(|primitive| self.miss_of(primitive)))
+    }
+
+    fn miss_of(&self, primitive: &str) -> Miss {
+        Miss { message: self.state_of(primitive), question: Question::Primitive(primitive.to_owned()) }
     }
 
     pub(super) fn nodes_of<'c>(&self, primitive: &'c str, role: Role) -> BTreeSet<&'c str>
@@ -218,7 +230,7 @@ impl<'j> Judge<'j> {
     }
 
     /// What runs on a bundle node counts as running on the host of its container, unless an expectation names the bundle node.
-    fn place<'c>(&self, node: &'c str, named: &BTreeSet<&str>) -> &'c str
+    pub(super) fn place<'c>(&self, node: &'c str, named: &BTreeSet<&str>) -> &'c str
     where
         'j: 'c,
     {
@@ -228,6 +240,18 @@ impl<'j> Judge<'j> {
     fn host_of(&self, bundle_node: &str) -> Option<&'j str> {
         let container = self.names.containers.get(bundle_node)?;
         self.agents.instances(container).next().map(|((_, host), _)| host.as_str())
+    }
+
+    /// The host of an action on a bundle node. The container may have moved since.
+    fn host_during(&self, action: &Action) -> Option<&'j str> {
+        let container = self.names.containers.get(&action.node)?;
+        let of_container = || self.diary.actions.iter().filter(|other| other.subject == *container);
+        let start = of_container().rfind(|other| other.verb == Verb::Start && other.began < action.began);
+        match start.or_else(|| of_container().find(|other| other.began > action.began)) {
+            // A later start without a stop follows the loss of the former host.
+            Some(nearest) => (start.is_some() || nearest.verb == Verb::Stop).then_some(&nearest.node),
+            None => self.host_of(&action.node),
+        }
     }
 
     /// For example `db is promoted on alice, and is running on bob, carol`.

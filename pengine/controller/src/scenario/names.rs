@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::Cib;
 use pengine::cib::edit::{is_resource, pairs_named};
 use pengine::cib::{ElementRef, is_true};
-use pengine::record::configured_remotes;
+use pengine::record::{configured_remotes, is_made_for};
 
 use super::objection::{Mistake, Objection, name_hint};
 use super::step::Word;
@@ -31,6 +31,8 @@ pub(super) struct Names {
 #[derive(Debug, Clone)]
 struct Resource {
     primitives: Vec<String>,
+    /// The containers of its nodes, if it is a bundle.
+    containers: Vec<String>,
     is_promotable: bool,
 }
 
@@ -47,7 +49,8 @@ impl Names {
         self.tickets.extend(values("ticket"));
         self.attributes.extend(["attribute", "score-attribute", "node-attribute"].into_iter().flat_map(values));
         let resources = elements().filter(|element| is_resource(element.name()));
-        self.resources.extend(resources.filter_map(|element| Some((element.id()?.to_owned(), Resource::of(element)))));
+        self.resources
+            .extend(resources.filter_map(|element| Some((element.id()?.to_owned(), Resource::of(element, &self.containers)))));
     }
 
     /// Adds what only a question may name: the roles of any clone. It may just lack `promotable`.
@@ -96,6 +99,11 @@ impl Names {
         if is_promotable { Ok(primitives) } else { Err(Mistake::NotPromotable(word.to_string()).at(word.span())) }
     }
 
+    /// The containers of a bundle. Other resources have none.
+    pub fn containers_of(&self, word: Word<'_>) -> &[String] {
+        self.resources.get(word.text).map_or(&[], |resource| &resource.containers)
+    }
+
     pub fn ticket<'t>(&self, word: Word<'t>) -> Result<&'t str, Objection> {
         if self.tickets.contains(word.text) { Ok(word.text) } else { Err(unknown("ticket", word, self.tickets.iter())) }
     }
@@ -112,7 +120,7 @@ impl Names {
 }
 
 impl Resource {
-    fn of(element: ElementRef<'_>) -> Self {
+    fn of(element: ElementRef<'_>, containers: &BTreeMap<String, String>) -> Self {
         let primitives = element.descendants().filter(|below| below.name() == "primitive").filter_map(ElementRef::id);
         let is_promotable = std::iter::successors(Some(element), |at| at.parent()).any(|at| {
             let mut settings = pairs_named(at, "meta_attributes", "promotable").filter_map(|pair| pair.attr("value"));
@@ -125,7 +133,8 @@ impl Resource {
                 name => name == "master",
             }
         });
-        Self { primitives: primitives.map(str::to_owned).collect(), is_promotable }
+        let containers = containers.values().filter(|container| element.name() == "bundle" && is_made_for(container, element));
+        Self { primitives: primitives.map(str::to_owned).collect(), containers: containers.cloned().collect(), is_promotable }
     }
 }
 

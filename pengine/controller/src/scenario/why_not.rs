@@ -270,9 +270,9 @@ impl Expected<'_> {
     }
 
     /// Finds a resource that isn't known to run on these nodes, or on any, but isn't known to be stopped either.
-    fn find_remnant(&self, course: &Course, resource: Word<'_>, nodes: &[Word<'_>]) -> Option<Miss> {
-        let primitives = self.names.primitives(resource).ok()?;
-        let is_asked = |node: &str| nodes.is_empty() || nodes.iter().any(|asked| asked.text == node);
+    fn find_remnant(judge: &Judge<'_>, course: &Course, resource: Word<'_>, nodes: &[Word<'_>]) -> Option<Miss> {
+        let (primitives, asked) = (judge.names.primitives(resource).ok()?, judge.names.all_nodes(nodes).ok()?);
+        let is_asked = |node: &str| asked.is_empty() || asked.contains(judge.place(node, &asked));
         let is_placed = |name: &str, node: &str| course.places.get(name).is_some_and(|places| places.contains_key(node));
         let (name, node) =
             course.remnants.iter().find(|(name, node)| primitives.contains(name) && is_asked(node) && !is_placed(name, node))?;
@@ -315,7 +315,9 @@ impl Expectations for Expected<'_> {
         let miss = |(index, expectation): (usize, &Expectation<'_>)| {
             let Miss { message, question } = match (judge.judge(expectation).ok()?, expectation) {
                 (None, Expectation::Actions(patterns)) => Self::find_accident(&judge, future, patterns)?,
-                (None, Expectation::Absent { resource, nodes, .. }) => self.find_remnant(&future.course, *resource, nodes)?,
+                (None, Expectation::Absent { resource, nodes, .. }) => {
+                    Self::find_remnant(&judge, &future.course, *resource, nodes)?
+                }
                 (Some(miss), Expectation::Placed { .. } | Expectation::Together { .. }) => {
                     Self::doubting_stop(&future.course, miss)
                 }

@@ -10,7 +10,8 @@ mod outcome;
 use std::ops::Range;
 
 use fastrand::Rng;
-use pengine::search::Solution;
+use pengine::search::{SideEffect, Solution};
+use pengine::simulate::Injections;
 use pengine::{Cib, Settings};
 use pengine_controller::scenario::Question;
 
@@ -89,27 +90,64 @@ fn the_search_finds_what_a_mutation_has_changed() {
     assert!(missed.len() * 20 <= count, "more than 5 % are missed: {missed:?}");
 }
 
-#[test]
-fn a_bundle_runs_on_the_host_of_its_container() {
-    let cib = Cib::parse(
+/// A bundle with one replica on alice, whose service stays as it is after a failure.
+fn with_bundle() -> Cib {
+    Cib::parse(
         "<cib validate-with='pacemaker-4.0' epoch='1' num_updates='0' admin_epoch='0' have-quorum='1'><configuration>\
          <crm_config><cluster_property_set id='options'><nvpair id='off' name='fencing-enabled' value='false'/>\
          </cluster_property_set></crm_config><nodes><node id='1' uname='alice'/><node id='2' uname='bob'/></nodes>\
          <resources><primitive id='vip' class='ocf' provider='heartbeat' type='Dummy'/>\
          <bundle id='box'><podman image='web' replicas='1'/><network control-port='3123'/>\
-         <primitive id='web' class='ocf' provider='heartbeat' type='Dummy'/></bundle></resources>\
+         <primitive id='web' class='ocf' provider='heartbeat' type='Dummy'><operations>\
+         <op id='watch' name='monitor' interval='10s' on-fail='block'/></operations></primitive></bundle></resources>\
          <constraints><rsc_location id='home' rsc='box' node='alice' score='100'/>\
          <rsc_location id='vip-home' rsc='vip' node='alice' score='100'/></constraints></configuration><status>\
          <node_state id='1' uname='alice' in_ccm='true' crmd='online' join='member' expected='member'/>\
          <node_state id='2' uname='bob' in_ccm='true' crmd='online' join='member' expected='member'/></status></cib>",
     )
+    .unwrap()
+}
+
+/// Those of the expectations that hold for the bundle.
+fn holding<'e>(question: &Question, expectations: &[&'e str]) -> Vec<&'e str> {
+    let (cib, settings) = (with_bundle(), Settings { now: NOW, ..Settings::default() });
+    let holds = |expectation: &&str| question.clone().expect(expectation).answer(&cib, &settings).unwrap().holds;
+    expectations.iter().copied().filter(holds).collect()
+}
+
+#[test]
+fn a_bundle_runs_on_the_host_of_its_container() {
+    let right = ["box on alice", "web on alice", "web on box-0", "box not on bob", "vip with box", "start box on alice"];
+    let wrong = ["box not on alice", "web not on box-0", "box on bob", "vip not with box", "no start box on alice"];
+    assert_eq!(holding(&Question::default(), &[&right[..], &wrong].concat()), right);
+}
+
+#[test]
+fn a_failed_service_in_a_container_may_still_be_active_on_its_host() {
+    let mut failure = Injections::default();
+    failure.operations.push("web_monitor_10000@box-0=1".to_owned());
+    let expectations = ["box on alice", "box not on alice", "web not on box-0", "box not on bob"];
+    assert_eq!(holding(&Question::default().after(failure), &expectations), ["box not on bob"]);
+}
+
+#[test]
+fn a_change_that_lets_fencing_work_names_what_goes_down_with_the_node() {
+    let cib = Cib::parse(
+        "<cib validate-with='pacemaker-4.0' epoch='1' num_updates='0' admin_epoch='0' have-quorum='1'><configuration><crm_config/>\
+         <nodes><node id='1' uname='alice'/><node id='2' uname='bob'/><node id='3' uname='carol'/></nodes><resources>\
+         <primitive id='power' class='stonith' type='fence_sbd'><meta_attributes id='power-meta'>\
+         <nvpair id='power-off' name='target-role' value='Stopped'/></meta_attributes></primitive>\
+         <primitive id='db' class='ocf' provider='heartbeat' type='Dummy'/>\
+         <primitive id='tape' class='ocf' provider='heartbeat' type='Dummy'/></resources><constraints>\
+         <rsc_location id='db-home' rsc='db' node='alice' score='100'/>\
+         <rsc_location id='no-drive-on-bob' rsc='tape' node='bob' score='-INFINITY'/>\
+         <rsc_location id='no-drive-on-carol' rsc='tape' node='carol' score='-INFINITY'/></constraints></configuration><status/></cib>",
+    )
     .unwrap();
-    let settings = Settings { now: NOW, ..Settings::default() };
-    let holds = |expectation: &str| Question::default().expect(expectation).answer(&cib, &settings).unwrap().holds;
-    for expectation in ["box on alice", "web on alice", "web on box-0", "box not on bob", "vip with box"] {
-        assert!(holds(expectation), "{expectation}");
-    }
-    for expectation in ["box not on alice", "web not on box-0", "box on bob", "vip not with box"] {
-        assert!(!holds(expectation), "{expectation}");
-    }
+    let mut failure = Injections::default();
+    failure.operations.push("db_stop_0@alice=1".to_owned());
+    let question = Question::default().after(failure).expect("fence alice");
+    let answer = question.answer(&cib, &Settings { now: NOW, ..Settings::default() }).unwrap();
+    let loss = SideEffect::Stop { resource: "tape".to_owned(), nodes: vec!["alice".to_owned()] };
+    assert!(answer.solutions.first().is_some_and(|best| best.also.contains(&loss)), "{answer:#?}");
 }
