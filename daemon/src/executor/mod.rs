@@ -273,7 +273,7 @@ impl Context {
             exit_status: outcome.exit_status,
             reason: reason(call, outcome.end, outcome.reason),
             output: outcome.output,
-            exec_ms: milliseconds(earlier + begun.elapsed()),
+            exec_ms: milliseconds(earlier + permit.as_ref().map_or(Duration::ZERO, |_| begun.elapsed())),
             queue_ms: milliseconds(begun.saturating_duration_since(queued)),
         }
     }
