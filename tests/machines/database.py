@@ -100,7 +100,7 @@ def wait_for_writes(site: Site, when: str) -> None:
 def expect_all_rows(site: Site, when: str, psql: str = PSQL) -> None:
     wait_for_writes(site, when)
     promised = set(acknowledged(site))
-    site.wait_for("client", f"{psql} -c 'select id from rows' >/shared/rows")
+    site.run("client", f"{psql} -c 'select id from rows' >/shared/rows")
     lost = promised - set((site.shared / "rows").read_text().split())
     site.expect(not lost, f"{len(lost)} of {len(promised)} acknowledged rows are lost {when}")
     print(f"all {len(promised)} acknowledged rows are there {when}", flush=True)

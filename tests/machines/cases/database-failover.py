@@ -62,6 +62,6 @@ def steps(site):
     wait_for_writes("the client can't write after the failover")
     site.expect(site.fenced() == [primary], f"fenced: {site.fenced()}")
     promised = set(rows())
-    lost = promised - set(site.attempt(current, f"{PSQL} -c 'select id from rows'").stdout.split())
+    lost = promised - set(site.run(current, f"{PSQL} -c 'select id from rows'").split())
     site.expect(not lost, f"{len(lost)} of {len(promised)} acknowledged rows are lost")
     print(f"all {len(promised)} acknowledged rows are there")

@@ -160,6 +160,6 @@ def steps(site):
         step(site)
     site.expect(not site.fenced(), f"fenced: {site.fenced()}")
     promised = set(lines(site, "acknowledged"))
-    lost = promised - set(site.attempt("alice", f"{PSQL} -c 'select id from rows'").stdout.split())
+    lost = promised - set(site.run("alice", f"{PSQL} -c 'select id from rows'").split())
     site.expect(not lost, f"{len(lost)} of {len(promised)} acknowledged rows are lost")
     print(f"all {len(promised)} acknowledged rows are there")
