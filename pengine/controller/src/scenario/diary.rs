@@ -154,7 +154,7 @@ impl Diary {
 pub(super) struct Selection {
     pub verb: Verb,
     pub subjects: Vec<String>,
-    /// Without any, the node doesn't matter.
+    /// If this is empty, actions on all nodes match.
     pub nodes: BTreeSet<String>,
 }
 

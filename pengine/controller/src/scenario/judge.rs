@@ -248,7 +248,7 @@ impl<'j> Judge<'j> {
         let of_container = || self.diary.actions.iter().filter(|other| other.subject == *container);
         let start = of_container().rfind(|other| other.verb == Verb::Start && other.began < action.began);
         match start.or_else(|| of_container().find(|other| other.began > action.began)) {
-            // A later start without a stop follows the loss of the former host.
+            // If the container next starts without having stopped, its former host was lost, and no action names that host.
             Some(nearest) => (start.is_some() || nearest.verb == Verb::Stop).then_some(&nearest.node),
             None => self.host_of(&action.node),
         }

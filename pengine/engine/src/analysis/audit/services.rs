@@ -58,7 +58,7 @@ impl Services {
             if cluster[leaf].failed && cluster[leaf].blocked {
                 continue;
             }
-            // A bundle is where its containers are. An address can be left without one, and a connection can be on another node.
+            // A bundle runs where its containers run. An address may run without a container, and a connection may run elsewhere.
             if service != cluster[leaf].xml_id && !cluster[leaf].replica_container {
                 continue;
             }

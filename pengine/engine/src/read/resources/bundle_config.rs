@@ -34,7 +34,7 @@ pub(super) struct Mount {
     pub per_replica: bool,
 }
 
-/// The containers of a bundle's nodes, by their offsets. Without a resource inside, a bundle has no nodes.
+/// The container of each node of a bundle, in the order of the replicas. A bundle without a resource inside has no nodes.
 pub(crate) fn containers_of_nodes(bundle: ElementRef<'_>) -> impl Iterator<Item = String> {
     let config = BundleConfig::read(bundle).filter(|config| config.content.is_some());
     config.into_iter().flat_map(|config| (0..config.replica_count).map(move |offset| config.container_id(offset)))
