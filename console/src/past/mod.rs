@@ -77,7 +77,7 @@ impl Memory {
             logs.last().map(|(path, text)| (path.clone(), text.len())),
         );
         if known.0 != files || !known.1.damaged.is_empty() {
-            let log = ActionLog::of(logs.iter().flat_map(|(_, text)| ActionLog::parse(text)));
+            let log = ActionLog::of(logs.iter().map(|(_, text)| ActionLog::parse(text)));
             *known = (files, Arc::new(Past::of(inputs, log)));
         }
         Ok(known.1.clone())

@@ -35,7 +35,7 @@ impl IncidentRecords {
         let inputs = self.inputs.clone();
         let log = move || {
             let files = action_logs(&inputs)?;
-            Ok(ActionLog::of(files.iter().flat_map(|(_, text)| ActionLog::parse(text)).filter(|entry| entry.time >= since)))
+            Ok(ActionLog::of(files.iter().map(|(_, text)| ActionLog::parse(text).filter(|entry| entry.time >= since))))
         };
         read("the downtimes", log).await
     }

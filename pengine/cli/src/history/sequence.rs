@@ -181,5 +181,5 @@ fn merge(mut nodes: BTreeMap<String, VecDeque<Recorded<'_>>>) -> Vec<(String, Re
 }
 
 pub(super) fn action_log(report: &Report) -> ActionLog {
-    ActionLog::of(report.action_logs.iter().flat_map(|(_, text)| ActionLog::parse(text)))
+    ActionLog::of(report.action_logs.iter().map(|(_, text)| ActionLog::parse(text)))
 }

@@ -179,7 +179,7 @@ mod tests {
             LogEntry { time, node: node.to_owned(), event: LogEvent::Operation(call) }
         };
         let before = Survey::of(&running_on("a"), &settings, &Premises::default());
-        let losses = ActionLog::of(steps.iter().map(entry)).losses(&before, 10, &running_on("b"), &settings);
+        let losses = ActionLog::of([steps.iter().map(entry)]).losses(&before, 10, &running_on("b"), &settings);
         losses.map(|losses| losses.sentences(crate::report::outcome::Tense::Past))
     }
 

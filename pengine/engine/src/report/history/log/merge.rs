@@ -1,5 +1,6 @@
 //! Makes one entry of all that tell of the same event: its beginning, its result, and the copies of other nodes.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::entry::{Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
@@ -44,29 +45,66 @@ impl Identity {
 }
 
 /// Each event once, the oldest first.
-pub(super) fn merged(entries: impl IntoIterator<Item = LogEntry>) -> Vec<LogEntry> {
-    let mut merged: Vec<LogEntry> = Vec::new();
-    let mut places: BTreeMap<(String, Identity), Vec<usize>> = BTreeMap::new();
-    for entry in entries {
-        let known = places.entry((entry.node.clone(), Identity::of(&entry))).or_default();
-        let is_copy = |old: &LogEntry| {
-            !matches!(entry.event, LogEvent::Membership { .. }) || old.time.abs_diff(entry.time) <= CLOCK_DIFFERENCE
-        };
-        let copy = known.iter().rev().copied().find(|&at| merged.get(at).is_some_and(is_copy));
-        match copy.and_then(|at| merged.get_mut(at)) {
-            Some(old) => complete(old, entry),
-            None => {
-                known.push(merged.len());
-                merged.push(entry);
+pub(super) fn merged(logs: impl IntoIterator<Item = impl IntoIterator<Item = LogEntry>>) -> Vec<LogEntry> {
+    let mut merger = Merger::default();
+    for log in logs {
+        let mut passages = BTreeMap::new();
+        for entry in log {
+            if matches!(entry.event, LogEvent::Membership { .. }) {
+                merger.add_passage(passages.entry(entry.node.clone()).or_default(), entry);
+            } else {
+                merger.add(entry, |known, _| known.last().copied());
             }
         }
     }
-    merged.sort_by_key(|entry| entry.time);
+    merger.entries.sort_by_key(|(rank, entry)| (entry.time, *rank));
+    let mut merged: Vec<LogEntry> = merger.entries.into_iter().map(|(_, entry)| entry).collect();
     give_up_unfinished(&mut merged);
     merged
 }
 
-/// Takes what a copy knows better. A result may reach the coordinator late, so the earliest time counts.
+/// The order of entries within one second: a position, and by how many places the entry comes before the one there.
+type Rank = (usize, Reverse<usize>);
+
+#[derive(Default)]
+struct Merger {
+    entries: Vec<(Rank, LogEntry)>,
+    positions: BTreeMap<(String, Identity), Vec<usize>>,
+}
+
+impl Merger {
+    /// Returns the position of the entry. `choose` tells which of the known entries with its identity it is a copy of.
+    fn add(&mut self, entry: LogEntry, choose: impl FnOnce(&[usize], &[(Rank, LogEntry)]) -> Option<usize>) -> usize {
+        let known = self.positions.entry((entry.node.clone(), Identity::of(&entry))).or_default();
+        if let Some(at) = choose(known, &self.entries) {
+            complete(&mut self.entries[at].1, entry);
+            return at;
+        }
+        let at = self.entries.len();
+        known.push(at);
+        self.entries.push(((at, Reverse(0)), entry));
+        at
+    }
+
+    /// `earlier` has the positions of the passages of this node that the same log has told of.
+    fn add_passage(&mut self, earlier: &mut Vec<usize>, entry: LogEntry) {
+        let time = entry.time;
+        let at = self.add(entry, |known, entries| {
+            let distance = |at: &usize| entries[*at].1.time.abs_diff(time);
+            // A node that comes, goes and comes again within seconds has come twice.
+            let is_free = |at: &usize| earlier.last() == Some(at) || !earlier.contains(at);
+            known.iter().copied().filter(|at| distance(at) <= CLOCK_DIFFERENCE && is_free(at)).min_by_key(distance)
+        });
+        // A node's own log has its return but not its loss, which must still come first.
+        if let Some(&before) = earlier.last().filter(|&&before| self.entries[before].0 > self.entries[at].0) {
+            let (position, Reverse(places)) = self.entries[at].0;
+            self.entries[before].0 = (position, Reverse(places + 1));
+        }
+        earlier.push(at);
+    }
+}
+
+/// Takes what a copy knows better. News may reach a node late, so the earliest time counts.
 fn complete(old: &mut LogEntry, new: LogEntry) {
     match (&mut old.event, new.event) {
         (LogEvent::Operation(known), LogEvent::Operation(other)) => {
@@ -80,6 +118,7 @@ fn complete(old: &mut LogEntry, new: LogEntry) {
             let took_ms = known.took_ms.or(is_pair.then(|| new.time.abs_diff(old.time).saturating_mul(1000)));
             *known = LoggedFencing { took_ms, ..if known.result == Ending::Running { other } else { known.clone() } };
         }
+        (LogEvent::Membership { .. }, LogEvent::Membership { .. }) => {}
         _ => return,
     }
     old.time = old.time.min(new.time);
@@ -119,29 +158,56 @@ mod tests {
         LogEntry { time, node: "n2".to_owned(), event: LogEvent::Operation(LoggedOperation { result, first_hand, ..begun }) }
     }
 
+    fn passage(time: i64, change: Passage) -> LogEntry {
+        LogEntry { time, node: "n2".to_owned(), event: LogEvent::Membership { change, coordinator: "n1".to_owned() } }
+    }
+
     fn lost(time: i64) -> LogEntry {
-        LogEntry {
-            time,
-            node: "n2".to_owned(),
-            event: LogEvent::Membership { change: Passage::Lost, coordinator: "n1".to_owned() },
-        }
+        passage(time, Passage::Lost)
+    }
+
+    fn joined(time: i64) -> LogEntry {
+        passage(time, Passage::Joined)
+    }
+
+    /// Each node reads its own log first, and all must come to the same history.
+    fn assert_merged(one: &[LogEntry], other: &[LogEntry], expected: &[LogEntry]) {
+        assert_eq!(merged([one.to_vec(), other.to_vec()]), expected);
+        assert_eq!(merged([other.to_vec(), one.to_vec()]), expected);
+    }
+
+    #[test]
+    fn a_node_has_joined_when_the_first_node_heard_of_it() {
+        assert_merged(&[joined(4)], &[joined(5)], &[joined(4)]);
+    }
+
+    #[test]
+    fn a_loss_comes_before_a_return_in_the_same_second() {
+        assert_merged(&[joined(4)], &[lost(4), joined(4)], &[lost(4), joined(4)]);
+        assert_merged(&[joined(4)], &[joined(4), lost(4)], &[joined(4), lost(4)]);
+    }
+
+    #[test]
+    fn two_returns_within_seconds_are_two_events() {
+        let both = [lost(3), joined(4), lost(5), joined(6)];
+        assert_merged(&[joined(4), joined(7)], &both, &both);
     }
 
     #[test]
     fn an_outcome_is_unknown_only_if_the_node_is_gone_and_no_log_has_it() {
         let begun = || start(10, Ending::Running, false);
-        assert_eq!(merged([begun(), begun()]), [begun()]);
+        assert_eq!(merged([[begun()], [begun()]]), [begun()]);
         let ended = || LogEntry { event: LogEvent::Ended { transition: "1:run".to_owned() }, ..lost(11) };
-        assert_eq!(merged([begun(), ended()]), [begun(), ended()]);
-        assert_eq!(merged([begun(), lost(12), begun(), lost(13)]), [start(10, Ending::Unknown, false), lost(12)]);
-        assert_eq!(merged([begun(), lost(12), start(11, Ending::Done, true)]), [start(10, Ending::Done, true), lost(12)]);
+        assert_eq!(merged([[begun(), ended()]]), [begun(), ended()]);
+        assert_eq!(merged([[begun(), lost(12)], [begun(), lost(13)]]), [start(10, Ending::Unknown, false), lost(12)]);
+        assert_eq!(merged([[begun(), lost(12), start(11, Ending::Done, true)]]), [start(10, Ending::Done, true), lost(12)]);
     }
 
     #[test]
     fn the_node_that_has_called_the_agent_knows_best() {
         let (own, given_up) = (start(10, Ending::Done, true), start(10, Ending::TimedOut, false));
         for entries in [[own.clone(), given_up.clone()], [given_up, own.clone()]] {
-            assert_eq!(merged(entries), std::slice::from_ref(&own));
+            assert_eq!(merged([entries]), std::slice::from_ref(&own));
         }
     }
 }

@@ -33,10 +33,10 @@ struct LoggedTransition {
 }
 
 impl ActionLog {
-    /// Merges entries. Those of each node must be in their order.
+    /// Merges logs. The entries of each must be in their order.
     #[must_use]
-    pub fn of(entries: impl IntoIterator<Item = LogEntry>) -> Self {
-        let mut log = Self { entries: merge::merged(entries), ..Self::default() };
+    pub fn of(logs: impl IntoIterator<Item = impl IntoIterator<Item = LogEntry>>) -> Self {
+        let mut log = Self { entries: merge::merged(logs), ..Self::default() };
         // A transition doesn't outlast its coordinator.
         let passages = log.entries.iter().filter(|entry| matches!(entry.event, LogEvent::Membership { .. }));
         let last_passages: BTreeMap<&String, &LogEntry> = passages.map(|entry| (&entry.node, entry)).collect();
