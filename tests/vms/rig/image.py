@@ -20,7 +20,7 @@ from pathlib import Path
 from common import MIRROR, Failure, wait
 
 from . import switches
-from .machine import GUEST, SNAPSHOT_OPTIONS, Machine
+from .machine import GUEST, PROCESSOR, SNAPSHOT_OPTIONS, Machine
 from .site import NAMES, Site
 
 PROGRAMS = ("qemu-system-x86_64", "qemu-img", "debootstrap", "cpio", "mkfs.ext4", "unshare")
@@ -43,8 +43,8 @@ def in_tree(tree: Path, script: str) -> str:
     )
 
 
-def digest(files: Iterable[Path]) -> str:
-    return hashlib.sha256(b"".join(file.read_bytes() for file in sorted(files))).hexdigest()[:12]
+def digest(files: Iterable[Path], settings: str = "") -> str:
+    return hashlib.sha256(b"".join(file.read_bytes() for file in sorted(files)) + settings.encode()).hexdigest()[:12]
 
 
 def make_disk(tree: Path, disk: Path) -> None:
@@ -98,7 +98,8 @@ class Images:
 
     @property
     def _base(self) -> Path:
-        return self.folder / f"base-{digest([GUEST / 'prepare'])}"
+        # A snapshot only continues on the processor that it was taken on.
+        return self.folder / f"base-{digest([GUEST / 'prepare'], PROCESSOR)}"
 
     @contextlib.contextmanager
     def _lock(self) -> Iterator[None]:

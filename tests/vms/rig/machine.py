@@ -31,6 +31,8 @@ KERNEL_OPTIONS = (
 )
 # The snapshot has no security module, which saves time. A machine that boots from nothing has Debian's AppArmor.
 SNAPSHOT_OPTIONS = "audit=0 lsm=capability"
+# qemu 7.2 can corrupt the flags when it emulates cmpxchg16b, and the guest's kernel then panics with a double fault.
+PROCESSOR = "Nehalem,-cx16"
 NO_ANSWER = 255
 
 Answer = dict[str, Any]
@@ -186,7 +188,7 @@ class Machine:
     def _hardware(self, first_disk: str, second_disk: str) -> str:
         name = self.name
         options = f"""
-            -name {name} -machine pc -accel tcg -cpu Nehalem -smp 1 -m 768 -nodefaults -display none
+            -name {name} -machine pc -accel tcg -cpu {PROCESSOR} -smp 1 -m 768 -nodefaults -display none
             -kernel kernel -initrd initrd
             -no-reboot -device i6300esb -action watchdog=reset -device vmgenid -device virtio-rng -device virtio-serial
             -qmp unix:{name}.monitor,server=on,wait=off -qmp unix:{name}.events
