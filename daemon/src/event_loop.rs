@@ -11,8 +11,8 @@ use tokio::time::{Instant, sleep_until};
 
 use crate::alerts::Alert;
 use crate::core::{
-    ActionLogger, AgentCall, Attributes, CallId, ChannelEvent, Core, Now, ProcessExit, RequestId, Step, Tickets, TransitionInput,
-    metric,
+    ActionLogger, AgentCall, Attributes, CallId, ChannelEvent, Core, Now, ProcessExit, RequestId, Step, Successions, Tickets,
+    TransitionInput, metric,
 };
 use crate::inbox::{InboxReceiver, Input};
 use crate::node::{Glance, MemoEntry, Node, NodeEffect, NodeEvent, Reliability};
@@ -62,6 +62,9 @@ pub trait EffectHandler {
     /// Adds to the memo for the next run of the daemon, before it returns.
     #[doc(hidden)]
     fn keep_memo(&mut self, _entry: &MemoEntry) {}
+    /// Keeps the successions of daemons, also over a reboot.
+    #[doc(hidden)]
+    fn keep_successions(&mut self, _successions: Successions) {}
     /// Whether the memo has grown so long, or has missed so much, that it should be written anew.
     #[doc(hidden)]
     fn wants_snapshot(&self) -> bool {
@@ -325,6 +328,9 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
             self.parts.effect_handler.log_actions(entries);
         }
         effects.into_iter().for_each(|effect| self.handle_effect(effect));
+        if let Some(successions) = self.parts.node.take_successions() {
+            self.parts.effect_handler.keep_successions(successions);
+        }
     }
 
     fn handle_effect(&mut self, effect: NodeEffect) {

@@ -22,7 +22,7 @@ use crate::alerts::Alert;
 use crate::cli::{Cli, Options, ProcessContext, UsageError};
 #[cfg(feature = "corosync")]
 use crate::cluster;
-use crate::core::{AgentCall, Attributes, Banishment, CallId, Member, Settings, Tickets, TransitionInput};
+use crate::core::{AgentCall, Attributes, Banishment, CallId, Member, Settings, Successions, Tickets, TransitionInput};
 #[cfg(feature = "corosync")]
 use crate::core::{CorosyncState, StartState};
 use crate::disk::{
@@ -300,6 +300,10 @@ impl EffectHandler for Machine {
         } else {
             self.runtime.keep(RuntimeChange::Tickets(tickets.clone()));
         }
+    }
+
+    fn keep_successions(&mut self, successions: Successions) {
+        self.disk.keep_successions(successions);
     }
 
     fn keep_attributes(&mut self, attributes: &Attributes) {
@@ -590,6 +594,7 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     node.restore_tickets(if is_alone { kept.still_valid(clock.now().epoch_s) } else { store.tickets() });
     let (attributes, kept) = RuntimeFile::open(&agents, "attributes").map_err(StartError::io("can't keep attributes"))?;
     node.restore_attributes(kept);
+    node.restore_successions(&store.successions());
     memo.into_iter().for_each(|memo| node.restore_memo(memo));
     let (glances, glance_receiver) = Glances::new();
     if let Some(address) = metrics {

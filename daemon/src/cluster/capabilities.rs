@@ -16,7 +16,7 @@ pub(super) struct Release(u32);
 
 impl Release {
     pub(super) const V0_1_2: Self = Self(2);
-    const V0_1_3: Self = Self(3);
+    pub(super) const V0_1_3: Self = Self(3);
     pub(super) const OURS: Self = Self::V0_1_3;
 
     /// Whether its daemon tells sbd at once when the node becomes unfit (IPC-21).

@@ -101,7 +101,18 @@ impl Joining {
 
     /// Whether a node was fenced, and has not been online since.
     fn was_fenced(&self, id: NodeId) -> bool {
-        self.details.keys().any(|&other| self.has_fenced(other, id))
+        self.details.keys().any(|&other| self.has_fenced(other, id)) || self.has_fenced_memo(id)
+    }
+
+    /// Whether a node was fenced since its memo was written. The others may know that only from their disks (STON-36).
+    fn has_fenced_memo(&self, id: NodeId) -> bool {
+        let Some(Join { name, .. }) = self.joins.get(&id) else { return false };
+        let Some(first_run) = self.inheritance_of(id).and_then(|known| known.state.as_ref()?.first_run(name)) else {
+            return false;
+        };
+        // All nodes must derive the same term.
+        self.oldest_release() >= Release::V0_1_3
+            && self.details.values().any(|details| details.shared.successions.was_fenced(name, first_run))
     }
 
     /// The shared state of the nodes that know the state best.
@@ -501,7 +512,9 @@ impl ClusterNode {
             self.warn(format!("the state for the joining nodes can't be read ({error}), so this node keeps its own"));
             self.replica.begin_term(agreement);
         }
-        self.replica.replace_shared(joining.shared_state(agreement));
+        let shared = joining.shared_state(agreement);
+        self.has_new_successions |= shared.successions != self.replica.shared().successions;
+        self.replica.replace_shared(shared);
         self.memo.note_term(self.replica.shared());
         if self.replica.shared().fencing.is_fenced(&self.settings.node) {
             return self.react_to_own_fencing();

@@ -54,7 +54,7 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 use crate::alerts::Alerts;
 use crate::core::{
     ActionLogger, Attributes, Banishment, CallId, ChannelEvent, Core, CorosyncState, NodeDetails, NodeList, Now, ProcessExit,
-    RequestSource, SbdTimes, Settings, Step, Tickets, TransitionInput, metric,
+    RequestSource, SbdTimes, Settings, Step, Successions, Tickets, TransitionInput, metric,
 };
 use crate::disk_watch::DiskWatch;
 use crate::node::{Memo, MemoEntry, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
@@ -92,6 +92,8 @@ pub struct ClusterNode {
     boot: Option<String>,
     /// The tickets that an earlier run of the daemon knew last.
     former_tickets: Tickets,
+    /// The successions of daemons have changed since they were taken for the disk.
+    has_new_successions: bool,
     memo: MemoWriter,
     inheritance: Inheritance,
     /// The commands of a crashed daemon that no coordinator waits for. Their results are ignored, and probes follow.
@@ -163,6 +165,7 @@ impl ClusterNode {
             corosync: None,
             boot: None,
             former_tickets: Tickets::default(),
+            has_new_successions: false,
             memo: MemoWriter::new(&settings),
             inheritance: Inheritance::default(),
             unclaimed: BTreeSet::new(),
@@ -423,6 +426,16 @@ impl Node for ClusterNode {
 
     fn restore_memo(&mut self, memo: Memo) {
         self.resume(memo);
+    }
+
+    fn restore_successions(&mut self, successions: &Successions) {
+        let mut shared = self.replica.shared().clone();
+        shared.successions.merge(successions);
+        self.replica.replace_shared(shared);
+    }
+
+    fn take_successions(&mut self) -> Option<Successions> {
+        std::mem::take(&mut self.has_new_successions).then(|| self.replica.shared().successions.clone())
     }
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {

@@ -51,7 +51,7 @@ pub(crate) use runtime_writer::{RuntimeChange, RuntimeWriter};
 pub use store::{Loaded, Skipped, Store, StoreError};
 pub use term_record::TermRecord;
 
-use crate::core::{NO_TRANSITION, Tickets, TransitionInput};
+use crate::core::{NO_TRANSITION, Successions, Tickets, TransitionInput};
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 use crate::term::LastTerm;
@@ -72,6 +72,7 @@ enum SaveRequest {
     Aside(Version, String),
     Term(LastTerm),
     Tickets(Tickets),
+    Successions(Successions),
 }
 
 /// Writes what the node wants to keep, in threads beside the event loop, and in the order of the requests.
@@ -117,6 +118,11 @@ impl Disk {
     /// Keeps the tickets of a cluster, also over a reboot.
     pub(crate) fn keep_tickets(&self, tickets: Tickets) {
         self.keep(SaveRequest::Tickets(tickets));
+    }
+
+    /// Keeps the successions of daemons, also over a reboot.
+    pub(crate) fn keep_successions(&self, successions: Successions) {
+        self.keep(SaveRequest::Successions(successions));
     }
 
     fn keep(&self, what: SaveRequest) {
@@ -203,6 +209,11 @@ fn save_all(
             SaveRequest::Tickets(tickets) => {
                 if let Err(error) = store.keep_tickets(&tickets) {
                     warn!("the tickets can't be kept for the next run of the daemon: {error}");
+                }
+            }
+            SaveRequest::Successions(successions) => {
+                if let Err(error) = store.keep_successions(&successions) {
+                    warn!("the record of fenced nodes can't be kept for the next run of the daemon: {error}");
                 }
             }
         }

@@ -15,7 +15,7 @@ use tracing::warn;
 
 use super::CONFIGURATION;
 use super::folder::{self, Access, Durability};
-use crate::core::Tickets;
+use crate::core::{Successions, Tickets};
 use crate::digest::sha256;
 use crate::term::LastTerm;
 
@@ -25,6 +25,7 @@ const DAMAGED: &str = ".damaged";
 const ASIDE: &str = "aside-";
 pub(super) const TERM: &str = "term";
 const TICKETS: &str = "tickets";
+const SUCCESSIONS: &str = "successions";
 
 /// Where configurations are kept.
 #[derive(Debug)]
@@ -228,6 +229,16 @@ impl Store {
     /// The tickets that were kept last. There are none if they can't be read.
     pub(crate) fn tickets(&self) -> Tickets {
         self.record(TICKETS).unwrap_or_default()
+    }
+
+    /// Keeps the successions of daemons. If that fails, the old ones stay: what they say remains true.
+    pub(crate) fn keep_successions(&self, successions: &Successions) -> io::Result<()> {
+        self.keep_record(SUCCESSIONS, successions)
+    }
+
+    /// The successions that were kept last. There are none if they can't be read.
+    pub(crate) fn successions(&self) -> Successions {
+        self.record(SUCCESSIONS).unwrap_or_default()
     }
 }
 

@@ -16,7 +16,7 @@ use pengine_controller::worker::{Service, Unavailable};
 use crate::alerts::Alert;
 use crate::core::{
     ActionLogger, Agent, AgentCall, AgentMetadata, Attributes, Banishment, CallId, CallResult, ChannelEvent, Core, Membership,
-    NodeList, Now, ProcessExit, RequestId, RequestSource, SbdTimes, Step, Tickets,
+    NodeList, Now, ProcessExit, RequestId, RequestSource, SbdTimes, Step, Successions, Tickets,
 };
 use crate::term::{LastTerm, NodeId, View};
 use crate::worker::{InstanceChange, StartedInstance};
@@ -181,6 +181,16 @@ pub trait Node: Send {
         None
     }
 
+    /// Restores what earlier daemons knew of fenced nodes (STON-36). Must be called before the first event.
+    #[doc(hidden)]
+    fn restore_successions(&mut self, _successions: &Successions) {}
+
+    /// The successions of daemons, if they have changed. They must be kept over a reboot.
+    #[doc(hidden)]
+    fn take_successions(&mut self) -> Option<Successions> {
+        None
+    }
+
     /// The logger of actions. A node logs nothing until this is called for the first time.
     #[doc(hidden)]
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {
@@ -262,6 +272,14 @@ impl Node for Box<dyn Node> {
 
     fn take_memo(&mut self, wants_snapshot: bool) -> Option<MemoEntry> {
         self.as_mut().take_memo(wants_snapshot)
+    }
+
+    fn restore_successions(&mut self, successions: &Successions) {
+        self.as_mut().restore_successions(successions);
+    }
+
+    fn take_successions(&mut self) -> Option<Successions> {
+        self.as_mut().take_successions()
     }
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {

@@ -159,6 +159,7 @@ impl World {
         };
         state.restore_instances(machine.disk.instances.values().cloned().collect());
         state.restore_tickets(machine.disk.tickets.clone());
+        state.restore_successions(&machine.disk.successions);
         self.site.watchdog_ms.into_iter().for_each(|watchdog_ms| state.set_watchdog_timeout(watchdog_ms));
         let mut executor = Executor::default();
         if let Some(memo) = machine.reviewed_memo(self.now) {
@@ -383,6 +384,7 @@ impl World {
         }
         daemon.ticks_at = daemon.node.deadline().map(|due| due.saturating_sub(skew_ms(node)).max(daemon.ticks_from));
         let memo = daemon.node.take_memo(machine.memo.wants_snapshot());
+        let successions = daemon.node.take_successions();
         if let Some((term, position)) = daemon.node.clustered().and_then(|node| node.term().zip(node.replica().position())) {
             daemon.terms.insert(term);
             machine.terms.insert(term);
@@ -392,6 +394,7 @@ impl World {
             }
         }
         memo.into_iter().for_each(|memo| self.keep_memo(node, memo));
+        successions.into_iter().for_each(|successions| self.write(node, Write::Successions(successions)));
         self.serve_watchdog(node);
     }
 

@@ -6,7 +6,7 @@ use pengine_control::Version;
 
 use super::chance::{Chance, Span};
 use super::world::World;
-use crate::core::{Attributes, Tickets};
+use crate::core::{Attributes, Successions, Tickets};
 use crate::disk::{NewestGeneration, TermRecord};
 use crate::node::NodeEvent;
 use crate::term::LastTerm;
@@ -23,6 +23,7 @@ pub enum Write {
     Configuration(Version, String),
     Term(LastTerm),
     Tickets(Tickets),
+    Successions(Successions),
     Instance(InstanceChange),
 }
 
@@ -30,7 +31,7 @@ pub enum Write {
 #[derive(Debug, Clone)]
 struct Synced {
     until_ms: u64,
-    files: (String, Option<LastTerm>, Tickets),
+    files: (String, Option<LastTerm>, Tickets, Successions),
 }
 
 /// A disk. It keeps the files that are synced when the power is off.
@@ -39,6 +40,7 @@ pub struct Disk {
     pub configuration: String,
     pub last_term: Option<LastTerm>,
     pub tickets: Tickets,
+    pub successions: Successions,
     /// What daemons keep of started instances until a reboot.
     pub instances: BTreeMap<String, StartedInstance>,
     /// What a standalone daemon keeps of its attributes until a reboot.
@@ -71,7 +73,7 @@ impl Disk {
 
     /// The daemon dies. The next one may see the file that it was writing, although that is not synced.
     pub fn abandon(&mut self, now: u64, chance: &mut dyn Chance) {
-        let files = (self.configuration.clone(), self.last_term, self.tickets.clone());
+        let files = (self.configuration.clone(), self.last_term, self.tickets.clone(), self.successions.clone());
         let earlier = self.synced.clone().filter(|synced| now < synced.until_ms);
         if self.finish_by_chance(chance) {
             self.synced = earlier.or(Some(Synced { until_ms: now + FLUSH_MS, files }));
@@ -83,7 +85,7 @@ impl Disk {
     pub fn lose_power(&mut self, now: u64, chance: &mut dyn Chance) {
         self.finish_by_chance(chance);
         if let Some(Synced { files, .. }) = self.synced.take().filter(|synced| now < synced.until_ms) {
-            (self.configuration, self.last_term, self.tickets) = files;
+            (self.configuration, self.last_term, self.tickets, self.successions) = files;
         }
         self.instances.clear();
         self.attributes = Attributes::default();
@@ -128,7 +130,20 @@ impl Disk {
 
     /// Ends a write, and returns what the daemon learns. A full disk may still have room for the small record of a term.
     fn finish(&mut self, place: usize, chance: &mut dyn Chance) -> Option<NodeEvent> {
-        let Self { configuration, last_term, tickets, instances, is_full, earlier, newest, record, writing, synced, .. } = self;
+        let Self {
+            configuration,
+            last_term,
+            tickets,
+            successions,
+            instances,
+            is_full,
+            earlier,
+            newest,
+            record,
+            writing,
+            synced,
+            ..
+        } = self;
         let write = writing.remove(place)?.1;
         // All lasting files are in one folder, and each write syncs that.
         synced.take_if(|_| !*is_full && !matches!(write, Write::Instance(_)));
@@ -146,6 +161,7 @@ impl Disk {
             // If this fails, the next configuration records the term.
             Write::Term(last) => drop(record.keep_term(last, keep)),
             Write::Tickets(new) => *tickets = if has_some_room() { new } else { Tickets::default() },
+            Write::Successions(new) => drop(room(has_some_room()).map(|()| *successions = new)),
             Write::Instance(InstanceChange::Started(instance)) => drop(instances.insert(instance.resource.clone(), instance)),
             Write::Instance(InstanceChange::Stopped(resource)) => drop(instances.remove(&resource)),
         }

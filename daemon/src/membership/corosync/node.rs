@@ -8,7 +8,8 @@ use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
 use crate::core::{
-    ActionLogger, Attributes, Banishment, ChannelEvent, Core, CorosyncState, Now, ProcessExit, SbdTimes, Step, Tickets,
+    ActionLogger, Attributes, Banishment, ChannelEvent, Core, CorosyncState, Now, ProcessExit, SbdTimes, Step, Successions,
+    Tickets,
 };
 use crate::node::{Memo, MemoEntry, Node, NodeEffect, NodeEvent, Reliability};
 use crate::worker::StartedInstance;
@@ -87,6 +88,14 @@ impl Node for CorosyncNode {
 
     fn take_memo(&mut self, wants_snapshot: bool) -> Option<MemoEntry> {
         self.node.take_memo(wants_snapshot)
+    }
+
+    fn restore_successions(&mut self, successions: &Successions) {
+        self.node.restore_successions(successions);
+    }
+
+    fn take_successions(&mut self) -> Option<Successions> {
+        self.node.take_successions()
     }
 
     fn action_logger(&mut self) -> Option<&mut ActionLogger> {

@@ -3,6 +3,7 @@
 use pengine_control::{NodeChange, Refusal, Reply, ResourceChange, TransitionState};
 
 use super::{SERVICES, check_services, mark, usual, whole};
+use crate::core::Successions;
 use crate::simulation::agents::Fault;
 use crate::simulation::site::{Site, name};
 use crate::simulation::tools::{node_change, resource_change};
@@ -276,7 +277,9 @@ fn a_fenced_node_is_let_back_once_whoever_knows_of_its_fencing() {
         let before = unfencings(&world, 3);
         world.cut(&[1]);
         if has_forgotten {
+            // It was installed anew.
             world.power_off(2);
+            world.machine_mut(2).disk.successions = Successions::default();
             world.run_for(10_000);
         }
         [3, 2].into_iter().for_each(|node| world.boot(node));
@@ -288,6 +291,54 @@ fn a_fenced_node_is_let_back_once_whoever_knows_of_its_fencing() {
         world.change(2, resource_change("stateful-clone", ResourceChange::Cleanup { node: None }));
         world.run_for(60_000);
         assert_eq!((unfencings(&world, 3) - before, world.machine(3).is_cut_off), (1, false));
+    }
+}
+
+/// Reboots `n1` and `n2` at the same time, and lets them form a cluster.
+fn reboot_the_others(world: &mut World) {
+    [1, 2].into_iter().for_each(|node| world.power_off(node));
+    world.run_for(10_000);
+    [1, 2].into_iter().for_each(|node| world.boot(node));
+    world.run_for(60_000);
+}
+
+/// STON-36: only the disks of the other nodes know of the fencing, whether the fenced node is back before them or with them.
+#[test]
+fn a_fenced_node_is_let_back_after_a_reboot_of_all_others() {
+    for (order, pause_ms) in [([3, 1, 2], 0), ([3, 1, 2], 20_000), ([1, 3, 2], 20_000)] {
+        let mut world = with_a_fenced_memo();
+        let before = unfencings(&world, 3);
+        [1, 2].into_iter().for_each(|node| world.power_off(node));
+        world.run_for(10_000);
+        for node in order {
+            world.boot(node);
+            world.run_for(pause_ms);
+        }
+        world.run_for(60_000);
+        assert_eq!((unfencings(&world, 3) - before, world.active("stateful")), (1, vec![1, 2, 3]), "in the order {order:?}");
+    }
+}
+
+/// STON-36: the daemon has run all the time. The others may have fenced it only after a reboot, without having met it since.
+#[test]
+fn a_node_that_was_fenced_in_a_split_is_let_back_once_after_a_reboot_of_all_others() {
+    for is_unseen in [false, true] {
+        let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}"));
+        world.cut(&[3]);
+        if is_unseen {
+            reboot_the_others(&mut world);
+        }
+        world.run_for(60_000);
+        assert!(world.machine(3).is_cut_off);
+        let before = unfencings(&world, 3);
+        [1, 2].into_iter().for_each(|node| world.power_off(node));
+        world.connect();
+        for node in [1, 2] {
+            world.run_for(10_000);
+            world.boot(node);
+            world.run_for(60_000);
+        }
+        assert_eq!((unfencings(&world, 3) - before, world.active("stateful")), (1, vec![1, 2, 3]), "unseen: {is_unseen}");
     }
 }
 

@@ -113,7 +113,7 @@ pub use restarted_primaries::follower_of_restarted_primary;
 pub use settings::{ResumeState, Settings};
 pub(crate) use shared::DueRestart;
 pub use shared::Progress;
-pub use shared::{FencingChange, JoinedDaemon, ReportCount, SharedChange, SharedState};
+pub use shared::{FencingChange, JoinedDaemon, ReportCount, SharedChange, SharedState, Successions};
 pub(crate) use started::StartedInstances;
 pub use started::{InstanceChange, StartedInstance};
 pub use state_change::{RecordedResult, StateChange};

@@ -71,7 +71,7 @@ impl<'m> Continuation<'m> {
     /// The first run in the succession that the daemon continues. `shared` is the state of the cluster.
     #[must_use]
     pub fn first_run(self, shared: &'m SharedState) -> Option<&'m str> {
-        self.memo().map_or(shared, |memo| &memo.shared).successions.first_run(self.node)
+        self.memo().map_or_else(|| shared.successions.first_run(self.node), |memo| memo.first_run(self.node))
     }
 
     /// The state has the results of the node's reports up to this number.

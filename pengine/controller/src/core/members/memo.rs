@@ -127,6 +127,12 @@ impl NodeMemo {
         Some(AttributeCopy { series: self.shared.reports.get(owner)?.series.clone(), progress: self.progress, values })
     }
 
+    /// The first run in the succession of the daemon that has written the memo.
+    #[must_use]
+    pub fn first_run(&self, node: &str) -> Option<&str> {
+        self.shared.successions.first_run(node)
+    }
+
     /// A document with the states, and without a configuration.
     pub(super) fn document(&self) -> Result<Document, CibError> {
         Document::of_states(&self.states.values().cloned().collect::<Vec<_>>())
@@ -172,7 +178,7 @@ impl NodeMemo {
     /// Adds what the shared state of a cluster lacks about the node and its remote nodes.
     pub(super) fn complete(&self, node: &str, shared: &mut SharedState) {
         shared.attributes.add_values_of(node, &self.shared.attributes);
-        shared.successions.add_fencing_of(&self.shared.successions);
+        shared.successions.merge(&self.shared.successions);
         // A cluster that has met an earlier daemon of the node knows the rest better.
         if shared.fencing.daemon(node).is_some() {
             return;

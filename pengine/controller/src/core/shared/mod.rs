@@ -208,12 +208,12 @@ impl SharedState {
         self.attributes.take_values_of(node, &theirs.attributes);
         self.notifications.take_transitions_of(run, &theirs.notifications);
         self.fencing.merge(&theirs.fencing);
-        self.successions.add_fencing_of(&theirs.successions);
+        self.successions.merge(&theirs.successions);
     }
 
     /// Notes the succession of a daemon that begins a term. If that was fenced, the node counts as returning from a fencing.
     pub fn note_succession(&mut self, node: &str, run: &str, first_run: Option<&str>) {
-        if self.successions.note_join(node, run, first_run.unwrap_or(run)) {
+        if self.successions.note_join(node, first_run.unwrap_or(run)) {
             self.fencing.note_absence(node);
         }
     }
