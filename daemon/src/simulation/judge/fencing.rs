@@ -23,6 +23,8 @@ pub struct Reasons {
     must_end: BTreeMap<u32, u32>,
     /// The node whose power a device is just cutting.
     being_fenced: Option<u32>,
+    /// The calls of devices that are under way, and whether the daemon that began each has ended.
+    calls: BTreeMap<usize, bool>,
 }
 
 impl Reasons {
@@ -43,6 +45,7 @@ impl Reasons {
         if loses_daemon(&entry.event) || matches!(entry.event, Event::DaemonEnded { .. }) {
             self.forget_knowledge_of(node);
         }
+        self.follow_calls(world, entry);
         match &entry.event {
             Event::Fenced(_, caller) => self.fenced(world, rules, node, *caller),
             Event::WatchdogReset => self.check_reset(node),
@@ -83,6 +86,23 @@ impl Reasons {
         }
     }
 
+    fn follow_calls(&mut self, world: &World, entry: &Entry) {
+        let is_own = |call: usize| world.all_calls[call].node == entry.node;
+        match entry.event {
+            Event::Began(call) if world.all_calls[call].target().is_some() => drop(self.calls.insert(call, false)),
+            Event::Ended(call) => drop(self.calls.remove(&call)),
+            Event::DaemonEnded { .. } => self.calls.iter_mut().for_each(|(&call, is_orphan)| *is_orphan |= is_own(call)),
+            Event::PowerLost => self.calls.retain(|&call, _| !is_own(call)),
+            _ => {}
+        }
+    }
+
+    /// Whether an agent has outlived its daemon. Nobody hears its result, so the cluster has to fence the target itself (NODE-54).
+    fn has_orphan(&self, world: &World, caller: u32, target: u32) -> bool {
+        let mut orphans = self.calls.iter().filter(|(_, is_orphan)| **is_orphan).map(|(&call, _)| &world.all_calls[call]);
+        orphans.any(|call| call.node == caller && call.target() == Some(target))
+    }
+
     /// What a node knows may never reach the others.
     fn forget_knowledge_of(&mut self, node: u32) {
         for witnesses in self.down.values_mut() {
@@ -98,6 +118,7 @@ impl Reasons {
         let both_decide = rules.policy == "ignore" && (self.is_parted(caller) || self.without_quorum.contains(&caller));
         let has_told = |witness: &u32| ring.contains(witness) && !self.parted.contains(&(*witness, caller)) && !both_decide;
         let objection = match self.down.get(&target) {
+            Some(_) if self.has_orphan(world, caller, target) => None,
             Some(witnesses) => witnesses.iter().any(has_told).then_some("though it was down"),
             None => (!self.suspects.contains(&target) && !is_parted && !both_decide).then_some("without a reason"),
         };
