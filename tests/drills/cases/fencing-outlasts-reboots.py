@@ -1,7 +1,7 @@
 """A node gets its storage back although all who fenced it have rebooted.
 
-Situation: the daemon of n3 is killed and stays away, so n3 is cut off from storage. Then n1 and n2 lose their power. The daemon of n3
-starts again before they are back.
+Situation: the daemon of n3 is killed and stays away, so n3 is cut off from storage. Then n1 and n2 lose their power.
+The daemon of n3 starts again before they are back.
 Right result: n3 is unfenced once, before web returns to it.
 Rules: STON-36 (nodes keep on disk whose daemons were fenced), NODE-51 (the next daemon continues from its memo).
 """
