@@ -73,7 +73,12 @@ impl ClusterNode {
         match supplement {
             Supplement::Shared(change) if from == term.coordinator => {
                 self.replica.apply_shared(&change);
-                self.has_new_successions |= matches!(change, core::SharedChange::Fencing(core::FencingChange::Fenced(_)));
+                self.has_new_successions |= matches!(
+                    change,
+                    core::SharedChange::Fencing(
+                        core::FencingChange::Fenced(_) | core::FencingChange::Inquired { is_cut_off: true, .. }
+                    )
+                );
                 self.memo.note_shared_change(&change, self.replica.document());
                 self.logger.iter_mut().for_each(|logger| logger.note_shared_change(self.now.epoch_s, &change));
             }

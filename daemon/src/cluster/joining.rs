@@ -512,7 +512,10 @@ impl ClusterNode {
             self.warn(format!("the state for the joining nodes can't be read ({error}), so this node keeps its own"));
             self.replica.begin_term(agreement);
         }
-        let shared = joining.shared_state(agreement);
+        let mut shared = joining.shared_state(agreement);
+        if joining.capabilities(agreement).keeps_states() && joining.joins.keys().any(|&id| !joining.is_informed(id, agreement)) {
+            shared.doubt_unfencing(self.replica.document());
+        }
         self.has_new_successions |= shared.successions != self.replica.shared().successions;
         self.replica.replace_shared(shared);
         self.memo.note_term(self.replica.shared());

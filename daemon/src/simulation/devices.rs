@@ -5,14 +5,16 @@
 //! | `fence_power` | switches a machine off, on, or both |
 //! | `fence_supply` | switches one of a machine's two power supplies |
 //! | `fence_storage` | cuts a machine off from its storage, so that its services die. Only the machine itself can undo that |
+//! | `fence_fabric` | does the same at a switch, where any node can undo it |
 //! | `fence_watchdog` | nothing: the daemons themselves take care of their watchdogs |
 
-use super::site::name;
+use super::site::{name, number};
 use super::trace::{Call, Event};
 use super::world::World;
 use crate::core::{Agent, AgentAction, AgentCall, AgentClass, AgentMetadata, WATCHDOG_AGENT};
 
 const STORAGE: &str = "fence_storage";
+const FABRIC: &str = "fence_fabric";
 const SUPPLY: &str = "fence_supply";
 /// The status with which the executor refuses an `on` that only the target may call.
 const ONLY_BY_TARGET: i32 = 3;
@@ -35,7 +37,10 @@ impl World {
             ("stop", _) => drop(self.executor(call.node).devices.remove(&call.resource)),
             ("probe", _) if !self.executor(call.node).devices.contains(&call.resource) => return (7, String::new()),
             ("list", _) => return (0, self.nodes().map(name).collect::<Vec<_>>().join("\n")),
-            (_, Some(target)) if call.agent == STORAGE => return self.switch_storage(call, target),
+            ("status", _) if call.parameter(AgentCall::TARGET).is_some_and(|target| self.machine(number(target)).is_cut_off) => {
+                return (7, String::new());
+            }
+            (_, Some(target)) if [STORAGE, FABRIC].contains(&call.agent.as_str()) => return self.switch_storage(call, target),
             (_, Some(target)) if call.agent != WATCHDOG_AGENT => self.switch_power(call, target),
             _ => {}
         }
@@ -65,7 +70,9 @@ impl World {
     fn switch_storage(&mut self, call: &Call, target: u32) -> (i32, String) {
         match call.action.as_str() {
             "on" if call.parameter(AgentCall::AFTER_OFF).is_some() => {}
-            "on" if call.node != target => return (ONLY_BY_TARGET, format!("{} has to do it", name(target))),
+            "on" if call.agent == STORAGE && call.node != target => {
+                return (ONLY_BY_TARGET, format!("{} has to do it", name(target)));
+            }
             "on" => self.machine_mut(target).is_cut_off = false,
             _ if self.machine(call.node).is_cut_off => return (1, format!("{} has no storage itself", name(call.node))),
             _ => {

@@ -57,29 +57,8 @@ impl World {
     }
 
     pub fn start_what_is_down(&mut self) {
-        for node in self.nodes().filter(|&node| self.is_fenced_unnoticed(node)).collect::<Vec<_>>() {
-            self.reset(node);
-        }
         let stopped: Vec<u32> = self.places().filter(|&node| node <= REMOTE && !self.has_daemon(node)).collect();
         stopped.into_iter().for_each(|node| self.boot(node));
-    }
-
-    /// Whether a node has lost its storage, and the caller of the device has ended before the node heard of it, and before any disk
-    /// had it. Nobody can know of such a fencing (STON-36), so a person may have to reboot the node.
-    fn is_fenced_unnoticed(&self, node: u32) -> bool {
-        let first_run = self.machine(node).disk.successions.first_run(&name(node)).unwrap_or_default();
-        if self.nodes().any(|other| self.machine(other).disk.successions.was_fenced(&name(node), first_run)) {
-            return false;
-        }
-        let mut ended = BTreeSet::new();
-        for entry in self.trace.iter().rev().filter(|_| self.machine(node).is_cut_off) {
-            match entry.event {
-                Event::PowerLost | Event::DaemonEnded { .. } => ended.extend([entry.node]),
-                Event::Fenced(_, caller) if entry.node == node => return ended.contains(&caller) && !ended.contains(&node),
-                _ => {}
-            }
-        }
-        false
     }
 
     /// Whether all nodes are in one term, and stay.

@@ -152,6 +152,15 @@ async fn agents_say_how_they_unfence() {
     assert_eq!(bench.expect(&device, "metadata", 0).await.output, "");
 }
 
+/// STON-36: a script may exit with 2 for an action that it doesn't know, which would pass for "off".
+#[test]
+async fn an_inquiry_asks_only_an_agent_that_offers_a_status() {
+    for (actions, status) in [(["on", "status"], 7), (["on", "off"], 0)] {
+        let (mut bench, device) = device_that_can(&actions, "exit 2");
+        bench.expect(&device.with(AgentCall::TARGET, "alice").with(AgentCall::INQUIRY, "true"), "status", status).await;
+    }
+}
+
 /// STON-28: each action has its own timeout, or else the usual one.
 #[test]
 async fn a_replacement_action_has_its_own_timeout() {

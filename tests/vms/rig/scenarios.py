@@ -87,6 +87,7 @@ SCENARIOS = {
         setups.watchdog, "frozen-daemon lost-quorum crashed-daemon graceful-stop", managers=(PENGINED,)
     ),
     "scsi": Scenario(setups.scsi, "split-with-reservations", other_machines=1),
+    "scsi-forgotten": Scenario(setups.scsi, "forgotten-fencing", managers=(PENGINED,), other_machines=1),
     "blackout": Scenario(setups.without_services, "blackout blackout blackout", managers=(PENGINED,), writers=0),
     "console": Scenario(Cluster.start, "console-login", managers=(PENGINED,), nodes=1, writers=0),
     "causes": Scenario(

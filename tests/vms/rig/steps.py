@@ -215,6 +215,23 @@ def split_with_reservations(cluster: Cluster) -> None:
     bob.on()
 
 
+@step
+def forgotten_fencing(cluster: Cluster) -> None:
+    """The winner of a split reboots before it has saved its fencing. Only the disk knows of it (STON-36)."""
+    alice, bob = cluster.alice, cluster.bob
+    reports = "journalctl --boot=0 --grep 'reports that .* is cut off'"
+    cluster.everywhere(f"! {reports}")
+    bob.cut()
+    wait_for_service_without(cluster, bob)
+    alice.run("rm /var/lib/pengine/configuration/successions; sync")
+    alice.off()
+    bob.mend()
+    alice.on()
+    cluster.wait_for_writes([bob])
+    if not any(node.holds(reports) for node in cluster.nodes):
+        raise Failure("bob has got its storage back, although the device was not asked")
+
+
 @contextlib.contextmanager
 def undisturbed(cluster: Cluster) -> Iterator[None]:
     """Check that the file system stays mounted, and that a script on bob can set attributes all the time."""

@@ -9,7 +9,7 @@ use crate::simulation::site::{Site, name};
 use crate::simulation::tools::{node_change, resource_change};
 use crate::simulation::world::World;
 
-const STORAGE: &str = "primitive disk stonith:fence_storage params pcmk_host_check=none meta provides=unfencing\n";
+pub(super) const STORAGE: &str = "primitive disk stonith:fence_storage params pcmk_host_check=none meta provides=unfencing\n";
 
 /// A world whose device fails, and in which the coordinator `n1` has just noticed that `n3` has lost its power.
 fn with_a_loss(mut world: World) -> World {
@@ -236,9 +236,16 @@ fn a_node_that_was_fenced_unseen_is_let_back() {
     assert_eq!(world.active("stateful"), [1, 2, 3]);
 }
 
-/// A cluster that has cut `n3` off from its storage, because its daemon stayed away. The memo of that daemon is still there.
-fn with_a_fenced_memo() -> World {
+/// A cluster whose device can't tell who is cut off, so that only the nodes know that.
+fn without_status() -> World {
     let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}"));
+    world.fault(None, "disk", "status", Fault::Lies);
+    world
+}
+
+/// Such a cluster that has cut `n3` off from its storage, because its daemon stayed away. The memo of that daemon is still there.
+fn with_a_fenced_memo() -> World {
+    let mut world = without_status();
     // The other nodes then know a later daemon than the snapshots of their memos do.
     world.reset(3);
     world.run_for(60_000);
@@ -248,7 +255,7 @@ fn with_a_fenced_memo() -> World {
     world
 }
 
-fn unfencings(world: &World, node: u32) -> usize {
+pub(super) fn unfencings(world: &World, node: u32) -> usize {
     world.calls("disk", "on").iter().filter(|call| call.node == node).count()
 }
 
@@ -272,8 +279,11 @@ fn a_fenced_node_is_let_back_after_a_crash_of_all_daemons() {
 /// STON-36: only `n1` is sure to know of the fencing, and it is cut off. Its news counts unless the node has been unfenced since.
 #[test]
 fn a_fenced_node_is_let_back_once_whoever_knows_of_its_fencing() {
-    for has_forgotten in [false, true] {
+    for (has_forgotten, has_status) in [(false, false), (true, false), (true, true)] {
         let mut world = with_a_fenced_memo();
+        if has_status {
+            world.mend();
+        }
         let before = unfencings(&world, 3);
         world.cut(&[1]);
         if has_forgotten {
@@ -284,7 +294,7 @@ fn a_fenced_node_is_let_back_once_whoever_knows_of_its_fencing() {
         }
         [3, 2].into_iter().for_each(|node| world.boot(node));
         world.run_for(60_000);
-        assert_eq!(world.machine(3).is_cut_off, has_forgotten);
+        assert_eq!(world.machine(3).is_cut_off, has_forgotten && !has_status);
         world.connect();
         world.run_for(60_000);
         // The scheduler unfences a node only for a start or a probe, and the starts there may have failed.
@@ -323,7 +333,7 @@ fn a_fenced_node_is_let_back_after_a_reboot_of_all_others() {
 #[test]
 fn a_node_that_was_fenced_in_a_split_is_let_back_once_after_a_reboot_of_all_others() {
     for is_unseen in [false, true] {
-        let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}"));
+        let mut world = without_status();
         world.cut(&[3]);
         if is_unseen {
             reboot_the_others(&mut world);

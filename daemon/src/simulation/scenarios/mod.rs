@@ -7,6 +7,7 @@ mod early_monitors;
 mod events;
 mod failed_stops;
 mod fencing;
+mod forgotten_fencing;
 mod growth;
 mod hanging_disks;
 mod instances;

@@ -123,6 +123,9 @@ impl AgentCall {
     pub const USER: &'static str = "CRM_meta_user_node";
     /// The parameter of an `on` action that follows an `off` in the same attempt.
     pub const AFTER_OFF: &'static str = "CRM_meta_after_off";
+    /// The parameter of a call that only finds out whether a node is still unfenced.
+    #[doc(hidden)]
+    pub const INQUIRY: &'static str = "CRM_meta_inquiry";
     /// The parameter with the timeout of a fence action in milliseconds, if the device has no timeout of its own.
     pub const TIMEOUT: &'static str = "CRM_meta_timeout";
     /// The parameter with the name of the remote node on which the agent has to run.

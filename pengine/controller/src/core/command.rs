@@ -121,6 +121,11 @@ impl Command {
         matches!(&self.work, Work::Fencing { call, .. } if call.agent.name == WATCHDOG_AGENT)
     }
 
+    /// Whether it only asks a device whether a node is still unfenced.
+    pub(crate) fn is_inquiry(&self) -> bool {
+        matches!(&self.work, Work::Fencing { call, .. } if call.parameters.contains_key(AgentCall::INQUIRY))
+    }
+
     /// The name in reports: `web_start_0`, or `off of alice`.
     #[must_use]
     pub fn key(&self) -> String {

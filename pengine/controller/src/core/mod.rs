@@ -351,7 +351,8 @@ impl Core {
         // A new member must be saved in the configuration before it runs anything. Otherwise a cluster that lost all its daemons would not
         // know that this node may run services.
         let waits_for_save = self.configurator.reconciles_nodes() || self.configurator.takes_stops_back();
-        if waits_for_save { None } else { self.executor.next_decision(&self.context) }
+        let due_ms = if waits_for_save { None } else { self.executor.next_decision(&self.context) };
+        due_ms.map(|due_ms| due_ms.max(self.fencer.delays_decisions_until()))
     }
 
     fn send(&mut self, signal: impl Into<Signal>) {

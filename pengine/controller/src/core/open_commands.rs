@@ -49,6 +49,10 @@ impl OpenCommand {
         self.command.operation()
     }
 
+    fn is_fencing(&self) -> bool {
+        self.operation().is_none() && !self.command.is_inquiry()
+    }
+
     fn demand(&self) -> Option<Demand> {
         self.operation().filter(|operation| !operation.is_connection()).map(Demand::of_operation)
     }
@@ -91,7 +95,7 @@ impl OpenCommands {
         self.remove(&open.command.identity());
         open.demand().iter().for_each(|demand| self.load.add(demand));
         self.due.insert((open.due_ms, open.command.identity()));
-        self.fencing += usize::from(open.operation().is_none());
+        self.fencing += usize::from(open.is_fencing());
         self.open.insert(open.command.identity(), open);
     }
 
@@ -99,13 +103,13 @@ impl OpenCommands {
         let open = self.open.remove(identity)?;
         open.demand().iter().for_each(|demand| self.load.remove(demand));
         self.due.remove(&(open.due_ms, identity.clone()));
-        self.fencing -= usize::from(open.operation().is_none());
+        self.fencing -= usize::from(open.is_fencing());
         Some(open)
     }
 
     pub fn check_invariants(&self) {
         debug_assert_eq!(self.due.len(), self.open.len(), "each command is given up at some time");
-        debug_assert_eq!(self.fencing, self.iter().filter(|command| command.operation().is_none()).count());
+        debug_assert_eq!(self.fencing, self.open.values().filter(|open| open.is_fencing()).count());
         debug_assert!(self.open.keys().all(|identity| !self.given_up.contains(identity)), "no command is open and given up");
     }
 

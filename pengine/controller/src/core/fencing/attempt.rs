@@ -73,13 +73,16 @@ pub(super) fn plan(devices: &FenceSetup, target: &str, action: &str) -> VecDeque
     unfencing.into_iter().chain(others).collect()
 }
 
-/// Each device that unfences may have cut the target off.
 fn to_unfence(devices: &FenceSetup, target: &str) -> Attempt {
-    let steps = devices.candidates(target).flat_map(|id| {
+    Attempt { steps: unfencing_steps(devices, target).collect(), kind: AttemptKind::AllUnfencingDevices { has_acted: false } }
+}
+
+/// Each device that unfences may have cut the target off.
+pub(super) fn unfencing_steps(devices: &FenceSetup, target: &str) -> impl Iterator<Item = Step> {
+    devices.candidates(target).flat_map(|id| {
         let ask = (!devices.unfences(id)).then(|| Step::CheckAutomatic(id.to_owned()));
         ask.into_iter().chain([Step::Check(id.to_owned()), Step::Act(id.to_owned(), UNFENCE.to_owned())])
-    });
-    Attempt { steps: steps.collect(), kind: AttemptKind::AllUnfencingDevices { has_acted: false } }
+    })
 }
 
 /// If several devices reboot a node together, all must switch it off before any switches it on again (STON-24).

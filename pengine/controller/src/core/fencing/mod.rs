@@ -6,6 +6,7 @@
 mod attempt;
 mod device;
 pub(super) mod failures;
+mod inquiries;
 pub(super) mod loops;
 mod members;
 pub(super) mod permission;
@@ -41,6 +42,7 @@ use crate::core::executor::notifications::note_success;
 use crate::core::fencing::requests::reply_after;
 use crate::core::fencing::requests::take_back_terminate;
 use failures::FencingFailures;
+use inquiries::Inquiries;
 use procedure::{Activity, Options};
 use record::FencingEnd;
 
@@ -56,7 +58,7 @@ pub(super) use steps::deadline;
 /// The action that unfences a node.
 const UNFENCE: &str = "on";
 /// The attribute that says when a node was unfenced.
-const UNFENCED: &str = "#node-unfenced";
+pub(super) const UNFENCED: &str = "#node-unfenced";
 /// The name of the scheduler in the history.
 const SCHEDULER: &str = "pengined";
 
@@ -70,6 +72,8 @@ pub(super) struct Fencer {
     failures: FencingFailures,
     /// Why nodes must be fenced, by the nodes' names.
     reasons: BTreeMap<String, String>,
+    #[serde(default, skip_serializing_if = "Inquiries::is_empty")]
+    inquiries: Inquiries,
 }
 
 /// Who waits for the result of a fencing.
@@ -131,6 +135,7 @@ impl Fencer {
             FencerInput::FenceUnlessScheduled { node, by } => self.fence_unless_scheduled(context, &node, &by),
             FencerInput::ConfirmOff { node, by } => self.confirm_off(context, &node, &by),
             FencerInput::GuestStopped(node) => self.shut_out(context, &node),
+            FencerInput::StepEnded(ended) if ended.0.is_inquiry() => self.inquiries.handle_answer(context, &ended.0, &ended.1),
             FencerInput::StepEnded(ended) => self.handle_fencing_result(context, &ended.0, &ended.1),
             FencerInput::Continue => self.continue_fencing(context),
             FencerInput::ShutOutFenced => self.shut_out_fenced_nodes(context),
@@ -159,6 +164,11 @@ impl Fencer {
                 _ => {}
             }
         }
+    }
+
+    /// The earliest time for a decision, in milliseconds.
+    pub fn delays_decisions_until(&self) -> u64 {
+        self.inquiries.wait_until_ms().unwrap_or(0)
     }
 
     /// Whether the next attempt to fence a node must wait.

@@ -26,6 +26,7 @@ impl Fencer {
         while let Some(fencing) = next_ready_fencing(context) {
             self.advance_fencing(context, fencing);
         }
+        self.inquiries.advance(context);
     }
 
     /// Takes steps until the fencing has to wait, or ends.
@@ -202,9 +203,21 @@ fn choose_caller<'d>(
     };
     let names = members.iter().map(|member| &member.name).filter(|name| may_be_target || !record.is_for(name));
     let untried = names.filter(|&name| !fencing.failed_callers.contains(&(id.to_owned(), name.clone())));
-    let callers = untried.filter_map(|name| Some((name.clone(), devices.as_called_by(id, name, &record.target)?)));
+    best_caller(context, untried, id, &record.target, record.unfences(), devices)
+}
+
+/// The same among some nodes. The target comes first or last.
+pub(super) fn best_caller<'d, 'n>(
+    context: &Context,
+    names: impl Iterator<Item = &'n String>,
+    id: &str,
+    target: &str,
+    prefers_target: bool,
+    devices: &'d FenceSetup,
+) -> Option<(String, DeviceUse<'d>)> {
+    let callers = names.filter_map(|name| Some((name.clone(), devices.as_called_by(id, name, target)?)));
     callers.min_by_key(|(name, used)| {
-        (record.is_for(name) != record.unfences(), !used.device.active_on.contains(name), !context.is_local(name))
+        (target.eq_ignore_ascii_case(name) != prefers_target, !used.device.active_on.contains(name), !context.is_local(name))
     })
 }
 

@@ -25,6 +25,9 @@ pub struct SharedFencing {
     fenced_runs: BTreeSet<String>,
     /// The names of the nodes that have not been online since they were fenced.
     away: BTreeSet<String>,
+    /// The names of the unfenced nodes that another partition may have fenced, until the devices have been asked (STON-36).
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(super) doubted: BTreeSet<String>,
 }
 
 /// A daemon as it has joined a term.
@@ -56,6 +59,11 @@ pub enum FencingChange {
     HistoryCleared(Option<String>),
     /// This node counts as fenced by its watchdog. Its daemon may go on, if it ran nothing. Nodes before version 0.1.2 can't read this.
     WatchdogExpired(String),
+    /// The devices were asked about a doubted node. No node is doubted while one before version 0.1.3 is online.
+    Inquired {
+        node: String,
+        is_cut_off: bool,
+    },
 }
 
 impl SharedFencing {
@@ -94,6 +102,10 @@ impl SharedFencing {
         self.away.iter()
     }
 
+    pub(crate) fn doubted(&self) -> impl Iterator<Item = &String> {
+        self.doubted.iter()
+    }
+
     /// Whether a node is being fenced.
     pub(crate) fn is_fencing(&self, node: &str) -> bool {
         self.active.iter().any(|fencing| !fencing.record.unfences() && fencing.record.is_for(node))
@@ -112,6 +124,9 @@ impl SharedFencing {
             },
             FencingChange::Ended(record) => {
                 self.active.retain(|fencing| fencing.record.id != record.id);
+                if record.succeeded_at().is_some() {
+                    self.doubted.retain(|node| !record.is_for(node));
+                }
                 self.history.push((**record).clone());
                 self.trim_history();
             }
@@ -122,6 +137,9 @@ impl SharedFencing {
             FencingChange::WatchdogExpired(node) => self.note_absence(node),
             FencingChange::Returned(node) => {
                 self.away.remove(node);
+            }
+            FencingChange::Inquired { node, .. } => {
+                self.doubted.remove(node);
             }
             FencingChange::HistoryCleared(node) => {
                 self.history.retain(|record| node.as_ref().is_some_and(|node| !record.is_for(node)));
@@ -183,6 +201,6 @@ impl SharedFencing {
 
     /// What stays true under a coordinator that doesn't keep this state.
     pub(super) fn without_active(&self) -> Self {
-        Self { active: Vec::new(), ..self.clone() }
+        Self { active: Vec::new(), doubted: BTreeSet::new(), ..self.clone() }
     }
 }

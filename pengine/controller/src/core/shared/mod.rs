@@ -26,7 +26,9 @@ pub use remotes::{RemotesChange, SharedRemotes};
 pub use restarts::{DaemonRestart, DelayedAttribute, KeptFailure, KeptRemote, KeptState, ReportCount, RestartStage};
 pub use successions::Successions;
 
-use super::status_change::StatusChange;
+use super::attributes::transient_attributes;
+use super::fencing::UNFENCED;
+use super::status_change::{StatusChange, node_states};
 use super::{Caller, Document, RemoteState};
 
 /// State that all nodes have beside the document.
@@ -167,8 +169,10 @@ impl SharedState {
             SharedChange::CopyAccepted { node } => self.copies.accept_offer(node),
             SharedChange::Notifications(change) => self.notifications.apply(change),
             SharedChange::Fencing(change) => {
-                if let FencingChange::Fenced(node) = change {
-                    self.successions.note_fencing(node);
+                match change {
+                    FencingChange::Fenced(node) => self.successions.note_fencing(node),
+                    FencingChange::Inquired { node, is_cut_off: true } => self.successions.note_discovered_fencing(node),
+                    _ => {}
                 }
                 self.fencing.apply(change);
             }
@@ -218,6 +222,16 @@ impl SharedState {
         }
     }
 
+    /// Doubts all nodes that count as unfenced, because nodes meet that may have fenced each other and forgotten it (STON-36).
+    pub fn doubt_unfencing(&mut self, document: &Document) {
+        let cib = document.cib();
+        let is_unfenced = |node: &&str| transient_attributes(cib, node).any(|(name, _)| name == UNFENCED);
+        let names = node_states(cib).filter_map(|state| state.attr("uname"));
+        // The coordinator may yet take the attribute from a newer memo.
+        let offered = self.copies.offers().filter(|(_, copy)| copy.values.contains_key(UNFENCED)).map(|(node, _)| node.as_str());
+        self.fencing.doubted = names.filter(is_unfenced).chain(offered).map(str::to_owned).collect();
+    }
+
     /// Whether the cluster has made a decision with quorum since its start.
     #[must_use]
     pub fn has_decided(&self) -> bool {
@@ -238,6 +252,7 @@ impl SharedState {
         self.remotes.monitors.clear();
         self.copies = AttributeCopies::default();
         self.successions = Successions::default();
+        self.fencing.doubted.clear();
         // Beside an older node these changes are not shared, so the entries would never be removed.
         self.due_restarts.clear();
         for node in std::mem::take(&mut self.reports).keys() {

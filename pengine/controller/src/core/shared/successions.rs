@@ -46,6 +46,14 @@ impl Successions {
         }
     }
 
+    /// Notes a fencing that only a device has told of. The succession goes on under a new name, as after a join.
+    pub(super) fn note_discovered_fencing(&mut self, node: &str) {
+        if let Some(first_run) = self.first_runs.get(node).cloned() {
+            self.note_fencing(node);
+            self.note_join(node, &first_run);
+        }
+    }
+
     /// Adds what another partition, a memo or a disk knows.
     pub fn merge(&mut self, theirs: &Self) {
         for (node, first_run) in &theirs.first_runs {
