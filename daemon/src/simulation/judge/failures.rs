@@ -20,6 +20,8 @@ pub struct Failures {
     unstopped: BTreeSet<(String, u32)>,
     /// Somebody has asked for a cleanup.
     pub are_cleaned: bool,
+    /// The resources whose parameters somebody has changed. The scheduler then clears their failures.
+    pub changed: BTreeSet<String>,
 }
 
 impl Failures {
@@ -57,7 +59,9 @@ impl Failures {
         if let Some(call) = failed(world, entry).filter(|call| !call.is_of_connection) {
             self.moments.entry((call.node, call.resource.clone(), call.action.clone())).or_default().push(world.now);
         }
-        let Some(call) = begun(world, entry).filter(|_| !self.are_cleaned) else { return };
+        let Some(call) = begun(world, entry).filter(|call| !self.are_cleaned && !self.changed.contains(&call.resource)) else {
+            return;
+        };
         let most = match call.action.as_str() {
             "start" => 1,
             "promote" => rules.migration_threshold,

@@ -170,6 +170,7 @@ impl Life {
             7 => self.reconfigure(|life| life.setup.level += 1),
             8 => {
                 self.world.judge().stops.allow_resource("vm");
+                self.world.judge().failures.changed.insert("vm".to_owned());
                 self.reconfigure(|life| life.setup.path += 1);
             }
             9 => self.mark(node),

@@ -77,6 +77,18 @@ location away web 100: remote";
     assert_eq!((world.active("web"), failed_starts(&world)), (vec![REMOTE], 0));
 }
 
+/// That happens if an agent outlives its daemon, and acts after the nodes have joined again.
+#[test]
+fn a_failed_start_reveals_a_node_that_was_cut_off_without_a_join() {
+    let mut world = with_storage(3);
+    let before = unfencings(&world, 3);
+    world.machine_mut(3).is_cut_off = true;
+    world.machine_mut(3).services.clear();
+    world.run_for(60_000);
+    assert_eq!((unfencings(&world, 3) - before, world.machine(3).is_cut_off), (1, false));
+    check_services(&world);
+}
+
 /// Both nodes have quorum. If the loser unfenced itself, it could fence the winner, and use the storage beside it until then.
 #[test]
 fn the_loser_of_a_fence_race_does_not_unfence_itself() {

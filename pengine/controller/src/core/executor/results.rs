@@ -11,6 +11,7 @@ use super::refusals::note_refusal;
 use super::{ActionPlace, Executor};
 use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
+use crate::core::fencing::inquiries::doubt_unfencing;
 use crate::core::members::older_nodes::restore_after_probe;
 use crate::core::open_commands::Purpose;
 use crate::core::remotes::connections::{counts, follow_result};
@@ -188,6 +189,9 @@ impl Executor {
         }
         if note_refusal(context, &operation, &result) {
             return;
+        }
+        if operation.action == "start" && operation.is_failure(&result) {
+            doubt_unfencing(context, &operation.node);
         }
         note_arrival(context, &operation, &result);
         forget_finished_migrations(context, &operation, &result);

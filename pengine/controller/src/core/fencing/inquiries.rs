@@ -1,7 +1,8 @@
 //! Asks the devices that unfence whether a node has lost its storage to a fencing that nobody remembers (STON-36).
 //!
-//! All who knew of a fencing may have been lost before any disk had it. Its target then keeps `#node-unfenced`, and each start there
-//! fails. Unfencing restarts the node's services, so a suspicion is not enough: only a device that answers "off" counts.
+//! All who knew of a fencing may have been lost before any disk had it, or its agent may have outlived the daemon. The target then keeps
+//! `#node-unfenced`, and each start there fails. Unfencing restarts the node's services, so a suspicion is not enough: only a device that
+//! answers "off" counts.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -119,6 +120,14 @@ impl Inquiry {
             }
             self.steps.pop_front();
         }
+    }
+}
+
+/// Has the devices asked about a node, if it counts as unfenced.
+pub(in crate::core) fn doubt_unfencing(context: &mut Context, node: &str) {
+    // Only a cluster without nodes before version 0.1.3 counts reports.
+    if !context.shared.reports.is_empty() && newest_attribute(context, node, UNFENCED).is_some() {
+        context.share(SharedChange::Fencing(FencingChange::Doubted(node.to_owned())));
     }
 }
 

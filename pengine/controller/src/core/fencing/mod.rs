@@ -6,7 +6,7 @@
 mod attempt;
 mod device;
 pub(super) mod failures;
-mod inquiries;
+pub(super) mod inquiries;
 pub(super) mod loops;
 mod members;
 pub(super) mod permission;

@@ -8,6 +8,7 @@ use crate::core::attributes::{newest_attribute, update_attribute};
 use crate::core::change::records::is_own_record;
 use crate::core::context::Context;
 use crate::core::document::FAILURES;
+use crate::core::fencing::inquiries::doubt_unfencing;
 use crate::core::{SharedChange, StateChange, base_name};
 
 pub(super) fn repeat_missed_changes(context: &mut Context) {
@@ -21,6 +22,7 @@ pub(super) fn repeat_missed_changes(context: &mut Context) {
             }
         }
         context.share(SharedChange::CopyAccepted { node: node.clone() });
+        doubt_unfencing(context, node);
     }
 }
 

@@ -25,7 +25,7 @@ pub struct SharedFencing {
     fenced_runs: BTreeSet<String>,
     /// The names of the nodes that have not been online since they were fenced.
     away: BTreeSet<String>,
-    /// The names of the unfenced nodes that another partition may have fenced, until the devices have been asked (STON-36).
+    /// The names of the nodes that count as unfenced and may be cut off, until the devices have been asked (STON-36).
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub(super) doubted: BTreeSet<String>,
 }
@@ -59,7 +59,9 @@ pub enum FencingChange {
     HistoryCleared(Option<String>),
     /// This node counts as fenced by its watchdog. Its daemon may go on, if it ran nothing. Nodes before version 0.1.2 can't read this.
     WatchdogExpired(String),
-    /// The devices were asked about a doubted node. No node is doubted while one before version 0.1.3 is online.
+    /// A node that counts as unfenced may be cut off. No node is doubted while one before version 0.1.3 is online.
+    Doubted(String),
+    /// The devices were asked about a doubted node.
     Inquired {
         node: String,
         is_cut_off: bool,
@@ -137,6 +139,9 @@ impl SharedFencing {
             FencingChange::WatchdogExpired(node) => self.note_absence(node),
             FencingChange::Returned(node) => {
                 self.away.remove(node);
+            }
+            FencingChange::Doubted(node) => {
+                self.doubted.insert(node.clone());
             }
             FencingChange::Inquired { node, .. } => {
                 self.doubted.remove(node);

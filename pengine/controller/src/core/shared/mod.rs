@@ -227,9 +227,7 @@ impl SharedState {
         let cib = document.cib();
         let is_unfenced = |node: &&str| transient_attributes(cib, node).any(|(name, _)| name == UNFENCED);
         let names = node_states(cib).filter_map(|state| state.attr("uname"));
-        // The coordinator may yet take the attribute from a newer memo.
-        let offered = self.copies.offers().filter(|(_, copy)| copy.values.contains_key(UNFENCED)).map(|(node, _)| node.as_str());
-        self.fencing.doubted = names.filter(is_unfenced).chain(offered).map(str::to_owned).collect();
+        self.fencing.doubted = names.filter(is_unfenced).map(str::to_owned).collect();
     }
 
     /// Whether the cluster has made a decision with quorum since its start.

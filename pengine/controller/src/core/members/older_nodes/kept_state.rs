@@ -7,6 +7,7 @@ use pengine_control::Dampening;
 
 use crate::core::attributes::{newest_attribute, set_transient_attribute, transient_attributes, update_attribute};
 use crate::core::context::Context;
+use crate::core::fencing::inquiries::doubt_unfencing;
 use crate::core::members::restarts::set_stage;
 use crate::core::shared::{DelayedAttribute, KeptFailure, KeptRemote, KeptState, RestartStage, SharedChange};
 use crate::core::status_change::{StatusChange, histories_in, node_state};
@@ -147,4 +148,5 @@ pub(in crate::core) fn restore_attributes(context: &mut Context, node: &str, kep
     for (name, DelayedAttribute { delay_ms, newest }) in std::mem::take(&mut kept.delayed) {
         update_attribute(context, node, &name, newest.as_deref(), false, Some(Dampening { delay_ms, anew: false }));
     }
+    doubt_unfencing(context, node);
 }
