@@ -56,6 +56,22 @@ fn a_node_whose_daemon_continues_is_unfenced_before_anything_starts_there() {
     }
 }
 
+/// After a long absence the stopped resources are probed again. The scheduler orders these probes both before and after the unfencing.
+#[test]
+fn nodes_with_active_and_unprobed_resources_are_unfenced() {
+    let ties = "colocation with-primary inf: site stateful-clone:Promoted\norder primary-first stateful-clone:promote site:start";
+    let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}{ties}"));
+    world.nodes().for_each(|node| world.kill_daemon(node));
+    for node in world.nodes() {
+        world.machine_mut(node).is_cut_off = true;
+        world.machine_mut(node).services.clear();
+    }
+    world.run_for(60_000);
+    world.nodes().for_each(|node| world.boot(node));
+    world.run_for(120_000);
+    check_services(&world);
+}
+
 /// The host continues from its memo, which has the attributes of the remote node.
 #[test]
 fn a_remote_node_is_unfenced_again() {

@@ -15,6 +15,7 @@ use super::independence::{BusyResource, independent_part, without_uncounted_room
 use super::migrations::{end_rebalance, give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
 use super::notifications::note_owed_notifications;
 use super::shutdown::allow_shutdowns;
+use super::unfencing_cycles::without_unfencing_cycles;
 use super::{Executor, removed_order};
 use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
@@ -91,7 +92,7 @@ impl Executor {
         review_due_restarts(context);
         self.compare_demoted_instances(context);
         let (decision, changed) = self.ask_engine(context);
-        let mut whole = without_harmful_steps(context, decision.plan);
+        let mut whole = without_harmful_steps(context, without_unfencing_cycles(decision.plan));
         context.counters.decisions += 1;
         self.manages_all = !decision.has_unmanaged_resources;
         publish_warnings(context, decision.warnings);

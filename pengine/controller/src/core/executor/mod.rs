@@ -17,6 +17,7 @@ mod runner;
 mod running_parameters;
 mod shutdown;
 mod transitions;
+mod unfencing_cycles;
 
 use std::collections::BTreeSet;
 
