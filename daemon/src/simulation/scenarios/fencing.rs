@@ -352,6 +352,20 @@ fn a_node_that_was_fenced_in_a_split_is_let_back_once_after_a_reboot_of_all_othe
     }
 }
 
+/// NODE-37: the node has left its primary running. The probe that finds it has to wait for the unfencing.
+#[test]
+fn a_promotion_waits_for_the_probes_on_a_node_that_is_being_unfenced() {
+    let mut world = Site::of(3).running(&format!("{STORAGE}{SERVICES}"));
+    let primary = world.promoted("stateful")[0];
+    world.change(1, node_change(primary, NodeChange::Maintenance { on: true }));
+    world.stop_daemon(primary);
+    world.run_for(10_000);
+    world.fault(primary, "disk", "on", Fault::Takes(5_000));
+    world.boot(primary);
+    world.run_for(60_000);
+    assert_eq!(world.promoted("stateful"), [primary]);
+}
+
 /// NODE-6, STON-34: a pending node is unfenced when its daemon joins. Until then the cluster rests.
 #[test]
 fn a_pending_node_is_let_back_when_it_joins() {

@@ -21,10 +21,11 @@ pub(super) fn orderings(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
 fn probes_before_promotions(plan: &Plan) -> Vec<Precedence> {
     let mut of_primitives: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
     let mut of_nodes: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
+    let unfencing = unfencing_before_promotions(plan);
     for probe in plan.steps.iter().filter(|step| step.is_probe()) {
         of_nodes.entry(probe.node().unwrap_or_default()).or_default().push(probe.id);
-        // A probe that waits for something may wait for the promotion.
-        if probe.inputs.is_empty() {
+        // A probe that waits for anything else may wait for the promotion.
+        if probe.inputs.iter().all(|input| unfencing.contains(input)) {
             of_primitives.entry(probe.primitive()).or_default().push(probe.id);
         }
     }
@@ -35,6 +36,13 @@ fn probes_before_promotions(plan: &Plan) -> Vec<Precedence> {
     };
     let waiting = plan.steps.iter().enumerate().filter_map(|(index, step)| Some((index, probes(step)?)));
     waiting.flat_map(|(index, probes)| probes.iter().map(move |&probe| (probe, index))).collect()
+}
+
+/// The numbers of the steps that unfence a node, and wait for no promotion.
+fn unfencing_before_promotions(plan: &Plan) -> BTreeSet<u32> {
+    let unfences = |step: &&PlanStep| step.fencing().is_some_and(|order| order.unfences());
+    let unfencing: BTreeSet<u32> = plan.steps.iter().filter(unfences).map(|step| step.id).collect();
+    if unfencing.is_empty() { unfencing } else { &unfencing - &plan.with_dependents(|step| step.verb == Verb::Promote) }
 }
 
 /// Demotions wait for the probes of connected resources on their nodes. A resource that is found there has to stop first.
