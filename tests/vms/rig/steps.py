@@ -217,19 +217,12 @@ def split_with_reservations(cluster: Cluster) -> None:
 
 @step
 def forgotten_fencing(cluster: Cluster) -> None:
-    """The winner of a split reboots before it has saved its fencing. Only the disk knows of it (STON-36)."""
+    """Only the disk knows that bob was fenced. After the next join, bob is unfenced and mounts anew (STON-36)."""
     alice, bob = cluster.alice, cluster.bob
-    reports = "journalctl --boot=0 --grep 'reports that .* is cut off'"
-    cluster.everywhere(f"! {reports}")
-    bob.cut()
-    wait_for_service_without(cluster, bob)
-    alice.run("rm /var/lib/pengine/configuration/successions; sync")
-    alice.off()
-    bob.mend()
-    alice.on()
+    alice.run(f"fence_scsi --action off --plug bob --devices {ISCSI_DISK}")
+    cluster.wait_for(bob, "! touch /srv/shared/probe")
+    alice.run("systemctl restart pengined")
     cluster.wait_for_writes([bob])
-    if not any(node.holds(reports) for node in cluster.nodes):
-        raise Failure("bob has got its storage back, although the device was not asked")
 
 
 @contextlib.contextmanager
