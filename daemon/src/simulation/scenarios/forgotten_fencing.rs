@@ -111,7 +111,7 @@ fn the_loser_of_a_fence_race_does_not_unfence_itself() {
     let mut world = with_storage(2);
     world.cut(&[2]);
     world.run_for(60_000);
-    let loser = world.nodes().find(|&node| world.machine(node).is_cut_off).expect("one node has lost");
+    let loser = world.nodes().find(|&node| world.machine(node).is_cut_off).unwrap();
     let before = unfencings(&world, loser);
     world.crash_daemon(loser);
     world.run_for(120_000);
