@@ -47,7 +47,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretVal
         // A device that can't reboot a node can cut it off from something, which is enough.
         "reboot" if device_call.lacks("reboot") => device_call.act("off").await,
         "list" => device_call.list().await,
-        // Such an agent may exit with any status, even with the one that means "off".
+        // An agent without this action may refuse it with the exit status that means "off".
         "status" if call.parameters.contains_key(AgentCall::INQUIRY) && device_call.lacks("status") => answer(""),
         ASK_AUTOMATIC => answer(if device_call.on().is_some_and(|on| on.automatic) { IS_AUTOMATIC } else { "" }),
         action => device_call.act(action).await,

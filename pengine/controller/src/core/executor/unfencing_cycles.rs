@@ -1,6 +1,6 @@
 //! Breaks a cycle in the scheduler's plan for a node that needs unfencing while it runs some resources and has not probed others.
 //!
-//! Its probes wait for the unfencing, which waits for its stops, which may wait for those probes. Every later plan would be as stuck.
+//! Its probes wait for the unfencing, which waits for its stops, which may wait for those probes. Each later plan has the same cycle.
 
 use pengine::careful::{Plan, PlanStep};
 

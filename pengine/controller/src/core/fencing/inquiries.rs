@@ -73,7 +73,7 @@ impl Inquiries {
         }
     }
 
-    /// Handles the answer of a device. One that an earlier coordinator has asked for may be out of date.
+    /// Handles the answer of a device. Answers to an earlier coordinator are ignored, because they may be out of date.
     pub(super) fn handle_answer(&mut self, context: &mut Context, command: &Command, result: &CallResult) {
         let Work::Fencing { call, .. } = &command.work else { return };
         let Some((node, inquiry)) = self.0.iter_mut().find(|(_, inquiry)| inquiry.command == Some(command.id)) else { return };
@@ -123,9 +123,9 @@ impl Inquiry {
     }
 }
 
-/// Has the devices asked about a node, if it counts as unfenced.
+/// Marks a node for an inquiry, if it counts as unfenced.
 pub(in crate::core) fn doubt_unfencing(context: &mut Context, node: &str) {
-    // Only a cluster without nodes before version 0.1.3 counts reports.
+    // Nodes before version 0.1.3 can't read this change. While one of them is online, `reports` is empty.
     if !context.shared.reports.is_empty() && newest_attribute(context, node, UNFENCED).is_some() {
         context.share(SharedChange::Fencing(FencingChange::Doubted(node.to_owned())));
     }
@@ -141,7 +141,7 @@ fn is_due(context: &Context, node: &str) -> bool {
         && has_majority(context)
 }
 
-/// Whether no other partition can have a right to keep a node from its storage. Quorum is not enough: the loser of a fence race
+/// Whether this partition has quorum and more than half of the nodes. Quorum alone is not enough: the loser of a fence race
 /// between two nodes has it, too, and must not unfence itself.
 fn has_majority(context: &Context) -> bool {
     let all = configured_nodes(context.document.cib()).count().max(context.members.node_list().nodes.len());

@@ -206,7 +206,7 @@ fn choose_caller<'d>(
     best_caller(context, untried, id, &record.target, record.unfences(), devices)
 }
 
-/// The same among some nodes. The target comes first or last.
+/// The best of these nodes to call a device. The target comes first if `prefers_target` is set, and last otherwise.
 pub(super) fn best_caller<'d, 'n>(
     context: &Context,
     names: impl Iterator<Item = &'n String>,
