@@ -5,7 +5,7 @@ use pengine_control::ResourceChange;
 use super::POWER;
 use crate::simulation::agents::{Fault, Role};
 use crate::simulation::remotes::{GUEST, REMOTE, REPLICAS};
-use crate::simulation::site::Site;
+use crate::simulation::site::{Site, name};
 use crate::simulation::tools::{replacement, resource_change};
 use crate::simulation::world::World;
 
@@ -142,4 +142,53 @@ fn a_container_that_does_not_answer_its_new_host_is_restarted() {
     world.kill_daemon(REPLICAS[0]);
     world.run_for(180_000);
     assert_eq!((world.calls("box-podman-0", "start").len(), world.calls("app", "start").len()), (2, 2));
+}
+
+const CONNECTION: &str = "primitive remote ocf:pacemaker:remote op monitor interval=30s\n";
+const DATABASE: &str = "\
+primitive db Stateful op monitor interval=9s role=Unpromoted op monitor interval=8s role=Promoted
+clone dbs db meta promotable=true clone-max=3
+";
+
+/// NODE-37: the cluster takes over a database whose primary runs on a machine that becomes a remote node.
+#[test]
+fn a_promotion_waits_for_the_probes_on_a_remote_node_that_is_being_connected() {
+    for probe_ms in [10, 1_000] {
+        let mut world = Site { has_remotes: true, ..Site::of(3) }.running(POWER);
+        for (node, role) in [(1, Role::Started), (2, Role::Started), (3, Role::Started), (REMOTE, Role::Promoted)] {
+            world.machine_mut(node).services.insert("db".to_owned(), role);
+        }
+        world.fault(None, "remote", "start", Fault::Takes(5_000));
+        world.fault(None, "db", "probe", Fault::Takes(probe_ms));
+        world.change(1, replacement(&format!("{POWER}{CONNECTION}{DATABASE}")));
+        world.run_while(60_000, |world| world.promoted("db").len() < 2);
+        assert_eq!(world.promoted("db").len(), 1, "probes of {probe_ms} ms");
+    }
+}
+
+/// NODE-37: nothing can run on a remote node that was fenced, so the attempts to reach it hold up no failover.
+#[test]
+fn a_promotion_does_not_wait_for_a_remote_node_that_was_fenced() {
+    let lines = format!("{POWER}{CONNECTION}{DATABASE}location away dbs rule role=Promoted -inf: #kind eq remote");
+    let mut world = Site { has_remotes: true, boot_ms: None, ..Site::of(3) }.running(&lines);
+    world.power_off(REMOTE);
+    world.run_until(300_000, |world| world.fenced() == [REMOTE]);
+    world.run_until(60_000, |world| world.is_calling("remote", "start"));
+    let primary = world.promoted("db")[0];
+    world.request_change(1, resource_change("dbs", ResourceChange::Ban { node: Some(name(primary)) }), false);
+    world.run_for(5_000);
+    assert!(world.is_calling("remote", "start") && world.promoted("db").iter().any(|&node| node != primary));
+}
+
+/// NODE-37: the new resource `base` only seems to be stopped until its node has been connected and probed.
+#[test]
+fn a_restart_waits_for_the_probes_on_a_remote_node_that_is_being_connected() {
+    let before = format!("{POWER}primitive web Dummy meta resource-stickiness=1\n");
+    let mut world = Site { has_remotes: true, ..Site::of(3) }.running(&before);
+    world.machine_mut(REMOTE).services.insert("base".to_owned(), Role::Started);
+    world.fault(None, "remote", "start", Fault::Takes(5_000));
+    let base = "primitive base Dummy\ngroup outer base\nlocation home outer 100: remote\norder first Mandatory: outer web";
+    world.change(1, replacement(&format!("{before}{CONNECTION}{base}")));
+    world.run_for(60_000);
+    assert_eq!((world.active("base"), world.calls("web", "stop").len()), (vec![REMOTE], 0));
 }

@@ -57,11 +57,25 @@ pub fn independent_part(plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>
             && step.call().is_some_and(AgentInput::is_connection)
             && busy_nodes.contains(step.primitive())
     };
-    plan.without(|step| match step.instance {
+    let is_dependent = |step: &PlanStep| match step.instance {
         Some(_) if step.node().is_some_and(is_connecting) || disconnects(step) => true,
         Some(_) => connected.contains(owners.id_for(step.primitive())),
         None => step.verb == Verb::Shutdown && step.node().is_some_and(|node| busy_nodes.contains(node)),
-    })
+    };
+    let mut left_out = plan.with_dependents(is_dependent);
+    left_out.extend(waiting_for_probes(&plan, cib, &left_out));
+    plan.without(|step| left_out.contains(&step.id))
+}
+
+/// The numbers of the steps that have to wait for the probes among some steps (NODE-37).
+fn waiting_for_probes(plan: &Plan, cib: &Cib, steps: &BTreeSet<u32>) -> Vec<u32> {
+    let probes = plan.steps.iter().filter(|step| step.is_probe() && steps.contains(&step.id));
+    let probes: BTreeSet<u32> = probes.map(|probe| probe.id).collect();
+    if probes.is_empty() {
+        return Vec::new();
+    }
+    let orderings = plan.orderings(cib).into_iter().filter(|(first, _)| probes.contains(first));
+    orderings.filter_map(|(_, then)| Some(plan.steps.get(then)?.id)).collect()
 }
 
 /// Leaves out the arrivals on nodes where a running agent takes room that the plan hasn't counted.

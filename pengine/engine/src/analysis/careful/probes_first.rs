@@ -17,15 +17,14 @@ pub(super) fn orderings(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
 }
 
 /// Promotions and shutdowns wait for probes. After a daemon has come back, something may be active or promoted on its node
-/// without anybody knowing.
+/// without anybody knowing, and likewise on a remote node that is being connected. Probes that wait for promotions don't count.
 fn probes_before_promotions(plan: &Plan) -> Vec<Precedence> {
     let mut of_primitives: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
     let mut of_nodes: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
-    let unfencing = unfencing_before_promotions(plan);
+    let later = plan.with_dependents(|step| step.verb == Verb::Promote);
     for probe in plan.steps.iter().filter(|step| step.is_probe()) {
         of_nodes.entry(probe.node().unwrap_or_default()).or_default().push(probe.id);
-        // A probe that waits for anything else may wait for the promotion.
-        if probe.inputs.iter().all(|input| unfencing.contains(input)) {
+        if !later.contains(&probe.id) {
             of_primitives.entry(probe.primitive()).or_default().push(probe.id);
         }
     }
@@ -38,13 +37,6 @@ fn probes_before_promotions(plan: &Plan) -> Vec<Precedence> {
     waiting.flat_map(|(index, probes)| probes.iter().map(move |&probe| (probe, index))).collect()
 }
 
-/// The numbers of the steps that unfence a node, and wait for no promotion.
-fn unfencing_before_promotions(plan: &Plan) -> BTreeSet<u32> {
-    let unfences = |step: &&PlanStep| step.fencing().is_some_and(|order| order.unfences());
-    let unfencing: BTreeSet<u32> = plan.steps.iter().filter(unfences).map(|step| step.id).collect();
-    if unfencing.is_empty() { unfencing } else { &unfencing - &plan.with_dependents(|step| step.verb == Verb::Promote) }
-}
-
 /// Demotions wait for the probes of connected resources on their nodes. A resource that is found there has to stop first.
 fn probes_before_demotions(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
     let is_demotion = |step: &PlanStep| step.verb == Verb::Demote && step.call().is_some();
@@ -54,7 +46,7 @@ fn probes_before_demotions(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
     }
     let connected =
         TieGraph::of(cib.root(), TieKind::affects_plans).reach(demotions.iter().map(|(_, demotion)| demotion.primitive()));
-    let later = plan.with_dependents(is_demotion);
+    let later = plan.with_dependents(|step| is_demotion(step) || step.verb == Verb::Promote);
     let mut probes: BTreeMap<Option<&str>, Vec<u32>> = BTreeMap::new();
     for probe in plan.steps.iter().filter(|step| step.is_probe() && !later.contains(&step.id)) {
         probes.entry(probe.node()).or_default().extend(connected.contains(probe.primitive()).then_some(probe.id));
@@ -82,19 +74,21 @@ fn stops_before_probes(plan: &Plan) -> Vec<Precedence> {
 }
 
 /// Stops wait for probes if the stopped resource must start again after the probed one. If the probe finds that one running,
-/// nothing has to stop. Probes that wait for stops don't count.
+/// nothing has to stop. Probes that wait for stops or promotions don't count.
 fn probes_before_stops(plan: &Plan, stops_first: &[Precedence]) -> Vec<Precedence> {
-    let late: BTreeSet<usize> = stops_first.iter().map(|&(_, index)| index).collect();
-    let steps = || plan.steps.iter().enumerate();
-    let free = steps().filter(|(index, step)| step.inputs.is_empty() && !late.contains(index));
-    let probes: BTreeMap<u32, &str> =
-        free.filter(|(_, step)| step.is_probe()).map(|(_, step)| (step.id, step.primitive())).collect();
-    if probes.is_empty() {
+    let mut stops: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (index, step) in plan.steps.iter().enumerate().filter(|(_, step)| step.verb.takes_down()) {
+        stops.entry(step.primitive()).or_default().push(index);
+    }
+    if stops.is_empty() {
         return Vec::new();
     }
-    let mut stops: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for (index, step) in steps().filter(|(_, step)| step.verb.takes_down()) {
-        stops.entry(step.primitive()).or_default().push(index);
+    let late: BTreeSet<u32> = stops_first.iter().filter_map(|&(_, index)| Some(plan.steps.get(index)?.id)).collect();
+    let later = plan.with_dependents(|step| step.verb.takes_down() || step.verb == Verb::Promote || late.contains(&step.id));
+    let earlier = plan.steps.iter().filter(|step| step.is_probe() && !later.contains(&step.id));
+    let probes: BTreeMap<u32, &str> = earlier.map(|step| (step.id, step.primitive())).collect();
+    if probes.is_empty() {
+        return Vec::new();
     }
     let mut starts: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
     for step in plan.steps.iter().filter(|step| step.verb.brings_up() && stops.contains_key(step.primitive())) {
