@@ -53,8 +53,8 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 
 use crate::alerts::Alerts;
 use crate::core::{
-    ActionLogger, Attributes, Banishment, CallId, ChannelEvent, Core, CorosyncState, NodeDetails, NodeList, Now, ProcessExit,
-    RequestSource, SbdTimes, Settings, Step, Successions, Tickets, TransitionInput, metric,
+    ActionLogger, Attributes, Banishment, CallId, ChannelEvent, Core, CorosyncState, LastCopy, NodeDetails, NodeList, Now,
+    ProcessExit, RequestSource, SbdTimes, Settings, Step, Successions, Tickets, TransitionInput, metric,
 };
 use crate::disk_watch::DiskWatch;
 use crate::node::{Memo, MemoEntry, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
@@ -96,6 +96,8 @@ pub struct ClusterNode {
     has_new_successions: bool,
     memo: MemoWriter,
     inheritance: Inheritance,
+    /// What a crashed daemon knew, until this one has begun a term.
+    last_copy: Option<LastCopy>,
     /// The commands of a crashed daemon that no coordinator waits for. Their results are ignored, and probes follow.
     unclaimed: BTreeSet<CallId>,
     /// When the node tries again to save the configuration, in milliseconds.
@@ -168,6 +170,7 @@ impl ClusterNode {
             has_new_successions: false,
             memo: MemoWriter::new(&settings),
             inheritance: Inheritance::default(),
+            last_copy: None,
             unclaimed: BTreeSet::new(),
             save_again_ms: None,
             disk: DiskWatch::default(),

@@ -176,17 +176,21 @@ impl ClusterNode {
     fn patience_ms(&self, what: &Ask) -> Option<u64> {
         match what {
             Ask::Status | Ask::Verdict => Some(STATUS_PATIENCE_MS),
-            _ if self.lacks_inherited_state() => None,
+            _ if self.lacks_inherited_state() && self.last_copy.is_none() => None,
             Ask::Cib { .. } | Ask::FencingHistory => Some(TOOL_PATIENCE_MS),
             // An older coordinator keeps private values to itself.
-            Ask::Agent(AgentRequest::GetAttribute { .. }) if !self.capabilities.has_shared_state() => None,
+            Ask::Agent(AgentRequest::GetAttribute { .. })
+                if !self.capabilities.has_shared_state() && self.last_copy.is_none() =>
+            {
+                None
+            }
             Ask::Agent(update) if update.needs_write() && !may_be_accepted(what) => None,
             Ask::Agent(_) => Some(TOOL_PATIENCE_MS),
             _ => None,
         }
     }
 
-    /// Whether the copy is still empty after a crash. It would tell running agents that their attributes are gone.
+    /// Whether the replica is still empty after a crash. It would tell running agents that their attributes are gone.
     fn lacks_inherited_state(&self) -> bool {
         self.memo.inherited().is_some()
     }
@@ -216,11 +220,12 @@ impl ClusterNode {
     }
 
     fn local_copy(&self) -> LocalCopy<'_> {
+        let last = self.last_copy.as_ref();
         LocalCopy {
             settings: &self.settings,
-            document: self.replica.document(),
+            document: last.map_or(self.replica.document(), |last| &last.document),
             node_list: &self.node_list,
-            quorum: self.view.quorum,
+            quorum: last.filter(|_| self.views == 0).map_or(self.view.quorum, |last| last.has_quorum),
         }
     }
 
@@ -238,24 +243,30 @@ impl ClusterNode {
                 "corosync delivers no messages at the moment, as happens while it waits for a lost node".to_owned()
             }
             Some(_) => format!("the coordinator (DC), {}, does not answer", self.coordinator_name),
+            None if self.views == 0 => "corosync has not yet let this node's daemon join the cluster".to_owned(),
             None => "the nodes are still choosing a coordinator (DC)".to_owned(),
         };
-        let mut open = std::mem::take(&mut self.requests.open);
+        let order: Vec<RequestId> = self.requests.in_order().map(|(&request, _)| request).collect();
+        let mut all = std::mem::take(&mut self.requests.open);
         let copy = self.local_copy();
-        let mut core = copy.core(self.now, self.replica.shared().clone());
+        let shared = self.last_copy.as_ref().map_or(self.replica.shared(), |last| &last.shared);
+        let mut core = copy.core(self.now, shared.clone());
         let mut replies = Vec::new();
-        open.retain(|&request, open| {
+        for request in order {
+            let Some(open) = all.get_mut(&request) else { continue };
             let is_due = open.until_ms.take_if(|until_ms| *until_ms <= now_ms).is_some();
             if !is_due && !open.is_accepted {
-                return true;
+                continue;
             }
             let answer = copy.answer_with(&mut core, open.call.clone(), &reason);
-            let Some(answer) = answer.filter(|_| is_due) else { return true };
+            let Some(answer) = answer.filter(|_| is_due) else { continue };
             open.is_accepted = open.call.needs_write() && answer.refusal().is_none();
             replies.push(NodeEffect::Reply(request, reply_for(open.address, answer)));
-            open.is_accepted
-        });
-        self.requests.open = open;
+            if !open.is_accepted {
+                all.remove(&request);
+            }
+        }
+        self.requests.open = all;
         self.effects.extend(replies);
     }
 

@@ -51,6 +51,9 @@ impl ClusterNode {
         };
         self.unclaimed = memo.state.work.open_commands(0).map(|command| command.id).collect();
         self.requests.inherit(&memo.accepted);
+        let last_copy = memo.last_copy(self.replica.document(), self.now.epoch_s);
+        debug_assert!(last_copy.is_ok(), "the memo was parsed when it was read");
+        self.last_copy = last_copy.unwrap_or_default();
         let effects = self.memo.inherit(memo, self.now, self.worker.own_mut());
         self.handle_worker_effects(effects);
     }
@@ -58,7 +61,7 @@ impl ClusterNode {
     /// What the node tells of its inheritance before a term.
     pub(super) fn inheritance(&self) -> Inheritance {
         let Some(memo) = self.memo.inherited() else { return Inheritance { start_state: None, ..self.inheritance.clone() } };
-        let state = memo.older.is_none().then(|| memo.state.clone());
+        let state = memo.older.is_none().then(|| memo.state.for_cluster());
         Inheritance { state, older: Some(self.for_older_nodes(memo)), ..self.inheritance.clone() }
     }
 
@@ -71,6 +74,7 @@ impl ClusterNode {
 
     /// A term has begun in which the node continues, or in which the coordinator has its memo for older nodes, or neither.
     pub(super) fn settle_inheritance(&mut self, continuation: Option<Continuation<'_>>, older: Option<&OlderMemo>) {
+        self.last_copy = None;
         match (self.memo.inherited(), continuation) {
             (Some(memo), Some(continuation)) => {
                 self.worker.own_mut().catch_up(self.now, &memo.state.work, continuation.handled(), self.replica.document());

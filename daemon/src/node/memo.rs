@@ -7,7 +7,7 @@ use pengine::CibError;
 use pengine_control::AgentRequest;
 use serde::{Deserialize, Serialize};
 
-use crate::core::{NodeMemo, NodeNote, OlderMemo, Settings, Tickets};
+use crate::core::{Document, LastCopy, NodeMemo, NodeNote, OlderMemo, Settings, Tickets};
 use crate::term::NodeId;
 
 /// After so long without a daemon, people may have started services by hand.
@@ -81,6 +81,15 @@ impl Memo {
         self.name == settings.node
             && self.has_cluster == settings.has_cluster
             && self.id.as_ref().is_none_or(|id| *id == settings.node_id)
+    }
+
+    /// The cluster as the crashed daemon saw it last, with the configuration of `saved`. None if tools can't rely on that.
+    pub(crate) fn last_copy(&self, saved: &Document, epoch_s: i64) -> Result<Option<LastCopy>, CibError> {
+        let mut copy = self.state.last_copy(&self.name, saved)?.filter(|_| self.older.is_none());
+        if let (Some(copy), Some(known)) = (&mut copy, &self.tickets) {
+            copy.document.set_tickets(&known.tickets.clone().still_valid(epoch_s).states);
+        }
+        Ok(copy)
     }
 
     pub(crate) fn started_devices(&self) -> Result<Vec<String>, CibError> {

@@ -254,6 +254,7 @@ impl World {
         self.record(node, Event::DaemonEnded { is_in_order });
         self.note_ended_daemon(node);
         self.machine_mut(node).memo.left_ms = self.now;
+        self.compare_memo(node, &daemon);
         let now = self.now;
         let (disk, chance) = self.disk_and_chance(node);
         if is_in_order {
@@ -263,6 +264,26 @@ impl World {
         }
         self.abandon_agents(node, daemon.executor);
         self.corosync.send(self.now, node, Sent::Leave, self.chance.as_mut());
+    }
+
+    /// EXEC-16: the next daemon would tell tools the same about all resources as the one that has ended.
+    fn compare_memo(&self, node: u32, daemon: &Daemon) {
+        let is_sound = self.compares_documents && !daemon.effects.contains(&NodeEffect::Abort);
+        let Some(replica) = daemon.node.clustered().filter(|_| is_sound).map(ClusterNode::replica) else { return };
+        let Some(memo) = self.machine(node).memo.read(self.now).filter(|_| replica.position().is_some()) else { return };
+        let Some(copy) = memo.last_copy(replica.document(), self.epoch_s()).unwrap() else { return };
+        let settings = pengine::Settings { now: self.epoch_s(), ..pengine::Settings::default() };
+        // The memo lacks the target of a live migration until an operation has begun there.
+        let migrations =
+            replica.document().cib().root().descendants().filter(|entry| entry.attr("operation") == Some("migrate_to"));
+        let migrating: BTreeSet<&str> = migrations.filter_map(|entry| entry.parent()?.id()).collect();
+        let places = |cib: &Cib| -> BTreeSet<String> {
+            let status = pengine::Snapshot::read(cib, &settings).status();
+            let settled = status.primitives().into_iter().filter(|found| !migrating.contains(found.id.as_str()));
+            let places = settled.flat_map(|found| found.nodes.iter().map(move |node| (found, &node.name)));
+            places.map(|(found, node)| format!("{} {:?} on {node}", found.id.split(':').next().unwrap(), found.role)).collect()
+        };
+        assert_eq!(places(copy.document.cib()), places(replica.document().cib()), "EXEC-16: the memo of n{node} differs");
     }
 
     /// The daemon itself ends.

@@ -7,7 +7,7 @@ use super::POWER;
 use crate::core::StartState;
 use crate::simulation::agents::Fault;
 use crate::simulation::site::Site;
-use crate::simulation::tools::{attribute_update, node_change, replacement, resource_change, ticket_change};
+use crate::simulation::tools::{attribute_query, attribute_update, node_change, replacement, resource_change, ticket_change};
 use crate::simulation::trace::Call;
 use crate::simulation::world::World;
 
@@ -215,4 +215,45 @@ fn a_paused_node_keeps_the_history_that_a_refresh_drops_until_it_is_back() {
     assert!(Entry::all_below(world.document(2).root()).any(|entry| entry.key() == "vm_start_0"));
     world.run_for(30_000);
     assert_eq!((probes(&world), outcome(&world)), (before.0 + 1, before.1));
+}
+
+/// EXEC-16: the next daemon can't join while corosync waits for a lost node, and the stop would time out without its answer.
+#[test]
+fn a_stop_gets_its_answers_if_corosync_pauses_after_a_crash() {
+    let lines = "primitive db Stateful op stop timeout=10s\nclone dbs db meta promotable=true";
+    let mut world = Site { token_ms: 15_000, boot_ms: None, ..Site::of(3) }.running(&format!("{POWER}{lines}"));
+    world.fault(2, "db", "stop", Fault::Takes(3_000));
+    world.change(1, node_change(2, NodeChange::Standby { on: true }));
+    world.run_until(10_000, |world| world.is_calling("db", "stop"));
+    world.crash_daemon(2);
+    world.power_off(3);
+    world.run_for(90_000);
+    assert!(world.calls("db", "stop").iter().all(|stop| stop.has_succeeded()));
+    assert_eq!((world.fenced(), world.query(1, 2, "master-db")), (vec![3], None));
+}
+
+/// EXEC-16: the answers are those of the crashed daemon, about other nodes too, and its updates reach the cluster.
+#[test]
+fn a_daemon_that_cannot_join_answers_from_the_memo() {
+    let mut world = Site { token_ms: 15_000, boot_ms: None, ..Site::of(3) }.running(&format!("{POWER}{DATABASE}"));
+    world.change(1, resource_change("dbs", ResourceChange::Start));
+    world.tool(1, attribute_update("position", Some("41"), Lifetime::Reboot, true, None));
+    world.tool(2, attribute_update("count", Some("1"), Lifetime::Reboot, false, None));
+    world.run_for(20_000);
+    let answers = |world: &mut World| {
+        let locate = |resource: &str| AgentRequest::Locate { resource: resource.to_owned() };
+        [locate("dbs"), locate("address"), attribute_query("position", None), AgentRequest::Nodes].map(|what| world.tool(2, what))
+    };
+    let before = answers(&mut world);
+    world.power_off(3);
+    for count in ["2", "3"] {
+        world.crash_daemon(2);
+        world.run_for(2_000);
+        assert_eq!(answers(&mut world), before);
+        world.tool(2, attribute_update("count", Some("value++"), Lifetime::Reboot, false, None));
+        assert_eq!(world.query(2, 2, "count").as_deref(), Some(count));
+    }
+    assert!(!world.online().contains(&2), "the answers have waited for a term");
+    world.run_for(60_000);
+    assert_eq!(world.query(1, 2, "count").as_deref(), Some("3"));
 }

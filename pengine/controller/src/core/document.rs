@@ -338,7 +338,7 @@ impl Document {
         }
     }
 
-    /// Changes the state in a way that only a trial needs.
+    /// Changes the state in a way that only a trial or a copy for answers needs.
     pub(super) fn change_state(&mut self, change: impl FnOnce(&mut StatusSection<'_>)) {
         let mut section = StatusSection::new(&mut self.cib, false);
         change(&mut section);

@@ -89,7 +89,7 @@ pub use journal::NO_TRANSITION;
 pub(crate) use known_nodes::configured_nodes;
 pub use known_nodes::{NodeList, TO_BE_REMOVED};
 pub use members::continuation::Continuation;
-pub use members::memo::{NodeMemo, NodeNote};
+pub use members::memo::{LastCopy, NodeMemo, NodeNote};
 pub use members::older_nodes::OlderMemo;
 pub(crate) use members::work_memo::Monitor;
 pub use members::work_memo::{WorkMemo, WorkNote};

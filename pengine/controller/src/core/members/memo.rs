@@ -5,14 +5,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::CibError;
+use pengine::agent::NOT_RUNNING;
 use pengine::cib::{ElementRef, write_attribute, write_xml};
+use pengine::record::Entry;
 use serde::{Deserialize, Serialize};
 
 use super::work_memo::{WorkMemo, WorkNote};
 use crate::core::attributes::transient_attributes;
 use crate::core::shared::{AttributeCopy, Progress, Successions};
-use crate::core::status_change::{StatusChange, ends_stopped, histories_in, node_state, node_states};
-use crate::core::{AgentClass, Document, RemoteState, SharedChange, SharedState, StateChange};
+use crate::core::status_change::{StatusChange, ends_stopped, histories_in, may_be_probed_again, node_state, node_states};
+use crate::core::{AgentClass, CallEnd, CallResult, Document, RemoteState, SharedChange, SharedState, StateChange};
 
 /// What a daemon knows about its node.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,8 +24,11 @@ pub struct NodeMemo {
     pub(super) states: BTreeMap<String, String>,
     /// The names of all nodes, in the order of their sections.
     pub(super) order: Vec<String>,
-    /// Until the replay: the sections of the other cluster nodes, without their histories.
-    others: Vec<String>,
+    /// The sections of all other nodes, without the probes that have found nothing.
+    others: BTreeMap<String, String>,
+    has_quorum: bool,
+    /// The id of the coordinator.
+    coordinator: Option<String>,
     /// After the replay: the attributes of all nodes whose daemons could continue.
     copies: BTreeMap<String, AttributeCopy>,
     progress: Progress,
@@ -33,6 +38,14 @@ pub struct NodeMemo {
     pub work: WorkMemo,
     /// The node was without a daemon for so long that people may have started services by hand.
     pub is_old: bool,
+}
+
+/// The state of the cluster as a crashed daemon had it. The next one answers tools from it until it has joined (EXEC-16).
+#[derive(Debug, Clone)]
+pub struct LastCopy {
+    pub document: Document,
+    pub shared: SharedState,
+    pub has_quorum: bool,
 }
 
 /// A change since the snapshot.
@@ -47,26 +60,31 @@ pub enum NodeNote {
 }
 
 impl NodeNote {
-    /// None if a change concerns only the history of another cluster node, as most do.
+    /// None for a probe that has found nothing on another cluster node. Most results in a large cluster are such.
     #[must_use]
     pub fn of_state(change: &StateChange, own: &str, document: &Document) -> Option<Self> {
         let node = match change {
-            StateChange::Result(recorded) if !recorded.operation.is_failure(&recorded.result) => &recorded.operation.node,
-            StateChange::RecurringCancelled { node, .. } => node,
+            StateChange::Result(recorded) if recorded.operation.is_probe() && finds_nothing(&recorded.result) => {
+                &recorded.operation.node
+            }
             _ => own,
         };
         is_noted(node, own, document).then(|| Self::State(change.clone()))
     }
 
-    /// The same for a change of the shared state.
+    /// The same for a change of the shared state. None for the beginning of a probe on another cluster node.
     #[must_use]
     pub fn of_shared(change: &SharedChange, own: &str, document: &Document) -> Option<Self> {
         let node = match change {
-            SharedChange::Status(StatusChange::OperationPending { operation, .. }) => &operation.node,
+            SharedChange::Status(StatusChange::OperationPending { operation, .. }) if operation.is_probe() => &operation.node,
             _ => own,
         };
         is_noted(node, own, document).then(|| Self::Shared(change.clone()))
     }
+}
+
+fn finds_nothing(result: &CallResult) -> bool {
+    result.end == CallEnd::Exited && result.exit_status == NOT_RUNNING
 }
 
 /// Any cluster node may become the host of a remote node.
@@ -79,29 +97,33 @@ impl NodeMemo {
     #[must_use]
     pub fn of(node: &str, document: &Document, shared: &SharedState, work: WorkMemo, progress: Progress) -> Self {
         let states = states_of(node, document, |_| true);
-        let others =
-            node_states(document.cib()).filter(|state| state.attr("uname").is_some_and(|name| !states.contains_key(name)));
-        let others = others.map(without_history).collect();
+        let others = others_than(&states, document);
+        let root = document.cib().root();
+        let (has_quorum, coordinator) = (root.attr("have-quorum") == Some("1"), root.attr("dc-uuid").map(str::to_owned));
         let order = node_states(document.cib()).filter_map(|state| state.attr("uname")).map(str::to_owned).collect();
-        Self { states, order, others, progress, shared: shared.clone(), work, ..Self::default() }
+        Self { states, order, others, has_quorum, coordinator, progress, shared: shared.clone(), work, ..Self::default() }
     }
 
-    /// Makes the changes since the snapshot, and drops the remote nodes that other nodes were connected to.
+    /// Makes the changes since the snapshot, and counts the remote nodes that other nodes were connected to among the others.
     ///
     /// # Errors
     ///
     /// The snapshot is damaged.
     pub fn replay(&mut self, node: &str, notes: impl IntoIterator<Item = NodeNote>) -> Result<(), CibError> {
-        let mut document = Document::of_states(&self.states.values().cloned().chain(self.others.drain(..)).collect::<Vec<_>>())?;
+        let mut document = Document::of_states(&self.all_states())?;
         for note in notes {
             match note {
                 NodeNote::State(change) => {
                     self.follow_devices(node, &change);
                     document.apply(&change);
-                    if let StateChange::RecurringCancelled { node: there, key } = change
-                        && there == node
-                    {
-                        self.work.monitors.remove(&key.name());
+                    match change {
+                        StateChange::RecurringCancelled { node: there, key } if there == node => {
+                            self.work.monitors.remove(&key.name());
+                        }
+                        StateChange::Members { membership, coordinator } => {
+                            (self.has_quorum, self.coordinator) = (membership.quorum, Some(coordinator));
+                        }
+                        _ => {}
                     }
                 }
                 NodeNote::Shared(change) => self.shared.apply(&change, &mut document),
@@ -114,7 +136,39 @@ impl NodeMemo {
             self.copies.extend(self.copy_of(name, &document).map(|copy| (name.to_owned(), copy)));
         }
         self.states = states_of(node, &document, |remote| remote.host() == Some(node));
+        self.others = others_than(&self.states, &document);
         Ok(())
+    }
+
+    fn all_states(&self) -> Vec<String> {
+        let mut states: Vec<_> = self.states.iter().chain(&self.others).collect();
+        states.sort_by_cached_key(|(name, _)| self.order.iter().position(|known| known == *name).unwrap_or(usize::MAX));
+        states.into_iter().map(|(_, state)| state.clone()).collect()
+    }
+
+    /// The part that the cluster needs. The other nodes know their own states.
+    #[must_use]
+    pub fn for_cluster(&self) -> Self {
+        Self { others: BTreeMap::new(), ..self.clone() }
+    }
+
+    /// The cluster as the daemon saw it last, with the configuration of `saved`. None if that was long ago, or if older nodes kept
+    /// a part of the state to themselves.
+    ///
+    /// # Errors
+    ///
+    /// The snapshot is damaged.
+    pub fn last_copy(&self, node: &str, saved: &Document) -> Result<Option<LastCopy>, CibError> {
+        if self.is_old || !self.shared.reports.contains_key(node) {
+            return Ok(None);
+        }
+        let mut document = Document::assemble(&saved.configuration(), &self.all_states())?;
+        saved.cib().time_zone().into_iter().for_each(|zone| document.set_time_zone(&zone));
+        document.change_state(|section| {
+            section.set_quorum(if self.has_quorum { "1" } else { "0" });
+            self.coordinator.iter().for_each(|coordinator| section.set_coordinator(coordinator));
+        });
+        Ok(Some(LastCopy { document, shared: self.shared.clone(), has_quorum: self.has_quorum }))
     }
 
     fn copy_of(&self, node: &str, document: &Document) -> Option<AttributeCopy> {
@@ -217,10 +271,20 @@ fn states_of(node: &str, document: &Document, is_wanted: impl Fn(&RemoteState<'_
     states
 }
 
-fn without_history(state: ElementRef<'_>) -> String {
+/// The sections of all nodes that `states` lacks.
+fn others_than(states: &BTreeMap<String, String>, document: &Document) -> BTreeMap<String, String> {
+    let all = node_states(document.cib()).filter_map(|state| Some((state.attr("uname")?, state)));
+    all.filter(|(name, _)| !states.contains_key(*name))
+        .map(|(name, state)| (name.to_owned(), without_empty_probes(state)))
+        .collect()
+}
+
+fn without_empty_probes(state: ElementRef<'_>) -> String {
     let mut text = "<node_state".to_owned();
     // Writing to a string can't fail.
     let _ = state.attributes().try_for_each(|(name, value)| write_attribute(&mut text, name, value));
     let attributes: String = state.children_named("transient_attributes").map(write_xml).collect();
-    format!("{text}>{attributes}</node_state>")
+    let is_empty_probe = |history| may_be_probed_again(history) && Entry::all_in(history).all(|entry| entry.is_probe());
+    let histories: String = histories_in(state).filter(|&history| !is_empty_probe(history)).map(write_xml).collect();
+    format!("{text}>{attributes}<lrm><lrm_resources>{histories}</lrm_resources></lrm></node_state>")
 }
