@@ -361,7 +361,7 @@ impl World {
 
     fn judge_answer(&self, running: &Running, reply: Option<&Reply>) {
         if let (Some(judge), Stage::Asking(_, request)) = (&self.judge, &running.stage) {
-            judge.observe_answer(&self.all_calls[running.call], request, reply);
+            judge.observe_answer(self.now, &self.all_calls[running.call], request, reply);
         }
     }
 

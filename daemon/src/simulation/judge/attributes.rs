@@ -8,6 +8,9 @@ use pengine_control::{AgentAnswer, AgentRequest, Lifetime, Reply, Request};
 use crate::simulation::trace::{Call, Entry, Event};
 use crate::simulation::world::World;
 
+/// How long a new daemon may take for its first answer, in milliseconds.
+const FIRST_ANSWER_MS: u64 = 500;
+
 #[derive(Debug, Clone)]
 struct Value {
     text: String,
@@ -20,10 +23,15 @@ pub(super) struct Values {
     values: BTreeMap<(u32, String), Value>,
     /// Until when daemons have hung, in milliseconds.
     hung_until: BTreeMap<u32, u64>,
+    /// When the present daemons were started, in milliseconds.
+    started_at: BTreeMap<u32, u64>,
 }
 
 impl Values {
     pub(super) fn observe(&mut self, entry: &Entry) {
+        if matches!(entry.event, Event::DaemonStarted) {
+            self.started_at.insert(entry.node, entry.at_ms);
+        }
         match entry.event {
             Event::DaemonStarted | Event::Fenced(..) => self.values.retain(|(node, _), _| *node != entry.node),
             Event::Hangs(span_ms) => {
@@ -42,12 +50,14 @@ impl Values {
         }
     }
 
-    pub(super) fn check_answer(&self, call: &Call, request: &AgentRequest, reply: Option<&Reply>) {
+    pub(super) fn check_answer(&self, now_ms: u64, call: &Call, request: &AgentRequest, reply: Option<&Reply>) {
         let Call { node, resource, action, .. } = call;
         let has_hung = self.hung_until.get(node).is_some_and(|&until| until > call.began_ms);
         match (request, reply) {
             // A change of the configuration may wait for the cluster.
             (AgentRequest::SetAttribute { lifetime: Lifetime::Forever, .. }, None) => {}
+            // The timeout has passed while the node had no daemon.
+            (_, None) if self.started_at.get(node).is_some_and(|&at| now_ms < at + FIRST_ANSWER_MS) => {}
             (_, None) => {
                 assert!(has_hung, "EXEC-16: {action} of {resource} on n{node} times out without an answer to {request:?}")
             }

@@ -11,6 +11,8 @@ use crate::simulation::world::World;
 pub struct Reasons {
     /// Nodes that any other may fence.
     suspects: BTreeSet<u32>,
+    /// Nodes whose stops have failed, until they lose their power or are fenced as members.
+    failed_stops: BTreeSet<u32>,
     /// Pairs of nodes that the network has parted.
     parted: BTreeSet<(u32, u32)>,
     /// How often people have asked to fence each node.
@@ -46,6 +48,9 @@ impl Reasons {
             self.forget_knowledge_of(node);
         }
         self.follow_calls(world, entry);
+        if matches!(entry.event, Event::PowerLost) {
+            self.failed_stops.remove(&node);
+        }
         match &entry.event {
             Event::Fenced(_, caller) => self.fenced(world, rules, node, *caller),
             Event::WatchdogReset => self.check_reset(node),
@@ -82,6 +87,7 @@ impl Reasons {
             _ => {}
         }
         if failed(world, entry).is_some_and(|call| call.action == "stop") {
+            self.failed_stops.insert(node);
             self.suspect(node);
         }
     }
@@ -117,8 +123,10 @@ impl Reasons {
         // A caller in another partition could not know of this fencing. If both partitions decide, each has its own (NODE-18).
         let both_decide = rules.policy == "ignore" && (self.is_parted(caller) || self.without_quorum.contains(&caller));
         let has_told = |witness: &u32| ring.contains(witness) && !self.parted.contains(&(*witness, caller)) && !both_decide;
+        // A node that was only cut off from its storage brings its failed stop along when it returns.
+        let has_failed_stop = ring.contains(&target) && self.failed_stops.remove(&target);
         let objection = match self.down.get(&target) {
-            Some(_) if self.has_orphan(world, caller, target) => None,
+            Some(_) if has_failed_stop || self.has_orphan(world, caller, target) => None,
             Some(witnesses) => witnesses.iter().any(has_told).then_some("though it was down"),
             None => (!self.suspects.contains(&target) && !is_parted && !both_decide).then_some("without a reason"),
         };

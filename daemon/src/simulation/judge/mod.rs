@@ -70,8 +70,8 @@ impl Judge {
     }
 
     /// An agent has got the reply to a request, or its timeout is over without one.
-    pub(super) fn observe_answer(&self, call: &Call, request: &AgentRequest, reply: Option<&Reply>) {
-        self.attributes.check_answer(call, request, reply);
+    pub(super) fn observe_answer(&self, now_ms: u64, call: &Call, request: &AgentRequest, reply: Option<&Reply>) {
+        self.attributes.check_answer(now_ms, call, request, reply);
     }
 }
 
