@@ -1,12 +1,12 @@
 //! Remote nodes that lose their connections at a bad moment.
 
-use pengine_control::ResourceChange;
+use pengine_control::{Lifetime, ResourceChange};
 
 use super::POWER;
 use crate::simulation::agents::{Fault, Role};
 use crate::simulation::remotes::{GUEST, REMOTE, REPLICAS};
 use crate::simulation::site::{Site, name};
-use crate::simulation::tools::{replacement, resource_change};
+use crate::simulation::tools::{attribute_update, replacement, resource_change};
 use crate::simulation::world::World;
 
 /// Three nodes, and a remote one that runs `web`. Its host is `n1`.
@@ -191,4 +191,22 @@ fn a_restart_waits_for_the_probes_on_a_remote_node_that_is_being_connected() {
     world.change(1, replacement(&format!("{before}{CONNECTION}{base}")));
     world.run_for(60_000);
     assert_eq!((world.active("base"), world.calls("web", "stop").len()), (vec![REMOTE], 0));
+}
+
+/// NODE-37: a remote node that has never answered is tried again whenever its failures expire.
+#[test]
+fn a_switchover_does_not_wait_for_a_remote_node_that_cannot_be_reached() {
+    let connection = "primitive remote ocf:pacemaker:remote meta failure-timeout=60s\n";
+    for (ban, pause_ms) in [("location away dbs rule -inf: #kind eq remote\n", 1_000), ("", 25_000), ("", 205_000)] {
+        let before = format!("{POWER}{DATABASE}{ban}");
+        let mut world = Site { has_remotes: true, boot_ms: None, ..Site::of(3) }.running(&before);
+        world.power_off(REMOTE);
+        world.change(1, replacement(&format!("{before}{connection}")));
+        world.run_for(pause_ms);
+        world.run_until(120_000, |world| world.is_calling("remote", "start"));
+        let next = world.promoted("db")[0] % 3 + 1;
+        world.tool(next, attribute_update("master-db", Some("5000"), Lifetime::Reboot, false, None));
+        world.run_for(5_000);
+        assert_eq!(world.promoted("db"), [next], "{ban} after {pause_ms} ms");
+    }
 }

@@ -27,6 +27,9 @@ pub struct Plan {
     /// The primitives that swap their nodes by live migration without waiting for each other, because no third node has room.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub swapping: Vec<String>,
+    /// The remote and guest nodes whose connections a promotion doesn't wait for, by primitive.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub unawaited_remotes: Places,
 }
 
 /// The inputs of the steps of a plan, by the numbers of the steps.
@@ -79,6 +82,7 @@ impl Schedule<'_> {
     pub(crate) fn all_steps(&self) -> Plan {
         Plan {
             swapping: self.selection.swapping.iter().map(|&leaf| self.run[leaf].id.clone()).collect(),
+            unawaited_remotes: probes_first::unawaited_remotes(self.run.cib, &self.run.cluster),
             ..self.transition().into()
         }
     }
@@ -93,6 +97,7 @@ impl From<Transition> for Plan {
             batch_limit: limit("batch-limit"),
             migration_limit: limit("migration-limit"),
             swapping: Vec::new(),
+            unawaited_remotes: Places::new(),
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Plan, PlanStep, Precedence, Verb};
-use crate::cib::Cib;
-use crate::cib::{TieGraph, TieKind};
+use super::{Plan, PlanStep, Precedence, Verb, node_states};
+use crate::cib::{Cib, ElementRef, Score, TieGraph, TieKind};
+use crate::model::{Cluster, Places};
 
 /// All orderings that concern probes.
 pub(super) fn orderings(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
@@ -24,7 +24,8 @@ fn probes_before_promotions(plan: &Plan) -> Vec<Precedence> {
     let later = plan.with_dependents(|step| step.verb == Verb::Promote);
     for probe in plan.steps.iter().filter(|step| step.is_probe()) {
         of_nodes.entry(probe.node().unwrap_or_default()).or_default().push(probe.id);
-        if !later.contains(&probe.id) {
+        let is_unawaited = |node| plan.unawaited_remotes.get(probe.primitive()).is_some_and(|nodes| nodes.contains(node));
+        if probe.inputs.is_empty() || !(later.contains(&probe.id) || probe.node().is_some_and(is_unawaited)) {
             of_primitives.entry(probe.primitive()).or_default().push(probe.id);
         }
     }
@@ -35,6 +36,29 @@ fn probes_before_promotions(plan: &Plan) -> Vec<Precedence> {
     };
     let waiting = plan.steps.iter().enumerate().filter_map(|(index, step)| Some((index, probes(step)?)));
     waiting.flat_map(|(index, probes)| probes.iter().map(move |&probe| (probe, index))).collect()
+}
+
+/// The remote nodes on which a promotable primitive may not run, or to which a connection has just failed to start. The attempts to
+/// reach a node can go on for ever, and must not leave a service without its primary.
+pub(super) fn unawaited_remotes(cib: &Cib, cluster: &Cluster) -> Places {
+    let mut found = Places::new();
+    if !cluster.has_remote_nodes {
+        return found;
+    }
+    let attributes =
+        node_states(cib).flat_map(|state| state.children_named("transient_attributes")).flat_map(ElementRef::descendants);
+    let failed_starts: BTreeSet<&str> =
+        attributes.filter_map(|pair| pair.attr("name")?.strip_prefix("last-failure-")?.strip_suffix("#start_0")).collect();
+    for (clone, resource) in cluster.resources.iter().filter(|(_, resource)| resource.promotable && resource.is_clone()) {
+        let is_banned = |node| cluster.allowed[clone].score(node).is_none_or(Score::is_negative);
+        let remotes = cluster.node_order.iter().copied().filter(|&node| cluster[node].is_remote_kind());
+        let unawaited = remotes.filter(|&node| is_banned(node) || failed_starts.contains(cluster[node].name.as_str()));
+        let names: BTreeSet<String> = unawaited.map(|node| cluster[node].name.clone()).collect();
+        for leaf in resource.children.first().into_iter().flat_map(|&instance| cluster.leaves(instance)) {
+            found.insert(cluster[leaf].xml_id.clone(), names.clone());
+        }
+    }
+    found
 }
 
 /// Demotions wait for the probes of connected resources on their nodes. A resource that is found there has to stop first.
