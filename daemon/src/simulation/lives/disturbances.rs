@@ -109,7 +109,7 @@ impl Life {
         // The fault shows only if something makes the cluster call the action.
         match action {
             "migrate_to" | "migrate_from" => self.move_service(service, any),
-            "reload-agent" => self.reconfigure(|life| life.setup.level += 1),
+            "reload-agent" => self.change_parameters(|life| life.setup.level += 1),
             _ => self.world.crash_service(node, service),
         }
         if self.chance.bool() {
@@ -167,11 +167,10 @@ impl Life {
                     self.send(node_change(node, NodeChange::Maintenance { on: true }));
                 }
             }
-            7 => self.reconfigure(|life| life.setup.level += 1),
+            7 => self.change_parameters(|life| life.setup.level += 1),
             8 => {
                 self.world.judge().stops.allow_resource("vm");
-                self.world.judge().failures.changed.insert("vm".to_owned());
-                self.reconfigure(|life| life.setup.path += 1);
+                self.change_parameters(|life| life.setup.path += 1);
             }
             9 => self.mark(node),
             _ => self.set_attribute(node),
@@ -189,6 +188,12 @@ impl Life {
         self.episode.may_lose_changes = true;
         let change = self.replacement();
         self.send(change);
+    }
+
+    /// The scheduler then clears the failures of `vm`, even if the parameter only needs a reload (HIST-70).
+    fn change_parameters(&mut self, change: impl FnOnce(&mut Self)) {
+        self.world.judge().failures.changed.insert("vm".to_owned());
+        self.reconfigure(change);
     }
 
     /// The change that replaces the configuration. It has no nodes, so permanent promotion scores get lost.
