@@ -1,6 +1,7 @@
 //! A daemon's copy of its node's state, for the case that no other daemon has that state after a crash (NODE-51).
 //!
-//! It is a snapshot, followed by the changes as the node has received them. So it can't leave anything out.
+//! It is a snapshot, followed by the changes as the node has received them. It also has the states of the other nodes, without
+//! the probes that have found nothing, so that the next daemon can answer tools before it has joined (EXEC-16).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +17,7 @@ use crate::core::shared::{AttributeCopy, Progress, Successions};
 use crate::core::status_change::{StatusChange, ends_stopped, histories_in, may_be_probed_again, node_state, node_states};
 use crate::core::{AgentClass, CallEnd, CallResult, Document, RemoteState, SharedChange, SharedState, StateChange};
 
-/// What a daemon knows about its node.
+/// What a daemon knows about its node and the cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct NodeMemo {

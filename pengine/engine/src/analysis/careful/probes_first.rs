@@ -17,7 +17,8 @@ pub(super) fn orderings(plan: &Plan, cib: &Cib) -> Vec<Precedence> {
 }
 
 /// Promotions and shutdowns wait for probes. After a daemon has come back, something may be active or promoted on its node
-/// without anybody knowing, and likewise on a remote node that is being connected. Probes that wait for promotions don't count.
+/// without anybody knowing. The same holds for a remote node that is being connected. A promotion doesn't wait for a probe that
+/// itself waits for a promotion.
 fn probes_before_promotions(plan: &Plan) -> Vec<Precedence> {
     let mut of_primitives: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
     let mut of_nodes: BTreeMap<&str, Vec<u32>> = BTreeMap::new();
