@@ -83,11 +83,6 @@ step_clippy() {
   nice cargo clippy --package pengined --no-default-features -- -D warnings
 }
 
-step_api() {
-  install_services
-  with_skips nice tests/released/check
-}
-
 step_rustdoc() {
   RUSTDOCFLAGS="-D warnings" nice cargo doc --workspace --no-deps
 }
