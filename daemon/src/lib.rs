@@ -45,6 +45,8 @@ pub mod node;
 pub mod observability;
 mod other_manager;
 mod preflight;
+#[cfg(test)]
+mod recorded;
 #[cfg(feature = "remote")]
 #[doc(hidden)]
 pub mod remote;

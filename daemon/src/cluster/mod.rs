@@ -26,6 +26,8 @@ mod joining;
 mod lineage;
 mod message;
 mod outbox;
+#[cfg(test)]
+mod released_messages;
 mod replica;
 mod requests;
 mod resumption;

@@ -14,12 +14,12 @@ use tempfile::TempDir;
 use super::{Archive, EvidenceStore, InstanceStore, PreviousMode, Store};
 use crate::cluster::Lineage;
 use crate::node::Memo;
+use crate::recorded::{self, assert_kept};
 
 /// What a running node of a release had saved, without its programs, its lock and its note of the boot.
 fn state_of(release: &str) -> TempDir {
-    let (released, copy) =
-        (format!("{}/tests/service/state-of-{release}/.", env!("CARGO_MANIFEST_DIR")), TempDir::new().unwrap());
-    assert!(Command::new("cp").args(["-R", &released]).arg(copy.path()).status().unwrap().success());
+    let (released, copy) = (recorded::path(&format!("state-of-{release}/.")), TempDir::new().unwrap());
+    assert!(Command::new("cp").arg("-R").arg(released).arg(copy.path()).status().unwrap().success());
     assert_eq!(PreviousMode::of(copy.path()), PreviousMode::Cluster);
     copy
 }
@@ -76,13 +76,17 @@ fn a_node_of_73a44d80_also_keeps_the_terms_of_its_configuration() {
     assert_inputs(state.path(), 12);
 }
 
-/// Serde silently skips a field that was renamed or removed. New fields are allowed.
-fn assert_kept(saved: &Value, kept: &Value) {
-    match saved {
-        Value::Object(fields) => fields.iter().for_each(|(name, value)| assert_kept(value, &kept[name])),
-        Value::Array(items) => items.iter().enumerate().for_each(|(at, item)| assert_kept(item, &kept[at])),
-        _ => assert_eq!(saved, kept),
-    }
+fn value_in(file: &Path) -> Value {
+    serde_json::from_str(&fs::read_to_string(file).unwrap()).unwrap()
+}
+
+fn assert_actions_and_evidence(state: &Path) {
+    let log = fs::read_to_string(state.join("actions/actions-000001.jsonl")).unwrap();
+    let actions = log.lines().filter(|line| !line.is_empty()).map(|line| serde_json::from_str::<Value>(line).unwrap());
+    assert_kept(&actions.collect(), &json!(ActionLog::parse(&log).collect::<Vec<_>>()));
+
+    let evidence = fs::read_dir(state.join("evidence")).unwrap().next().unwrap().unwrap().path();
+    assert_kept(&value_in(&evidence), &json!(EvidenceStore::in_state(state).all().unwrap()));
 }
 
 /// A monitor had failed, a roll had stopped at the other node, and a start was running. The memo comes from the folder of calls, and
@@ -96,17 +100,19 @@ fn a_node_of_0abdb427_also_keeps_its_actions_evidence_and_memo() {
     let cib = Cib::parse(document.as_str()).unwrap();
     assert_eq!(pengine_controller::verdict::rolled_nodes(&cib).collect::<Vec<_>>(), [("bob", "alice")]);
 
-    let text = |file: &Path| fs::read_to_string(state.path().join(file)).unwrap();
-    let value = |text: &str| serde_json::from_str::<Value>(text).unwrap();
-    let log = text(Path::new("actions/actions-000001.jsonl"));
-    assert_kept(
-        &log.lines().filter(|line| !line.is_empty()).map(value).collect(),
-        &json!(ActionLog::parse(&log).collect::<Vec<_>>()),
-    );
+    assert_actions_and_evidence(state.path());
 
-    let evidence = fs::read_dir(state.path().join("evidence")).unwrap().next().unwrap().unwrap().path();
-    assert_kept(&value(&text(&evidence)), &json!(EvidenceStore::in_state(state.path()).all().unwrap()));
+    let memo = value_in(&state.path().join("memo.json"));
+    assert_kept(&memo, &json!(serde_json::from_value::<(String, Memo)>(memo.clone()).unwrap()));
+}
 
-    let memo = text(Path::new("memo.json"));
-    assert_kept(&value(&memo), &json!(serde_json::from_str::<(String, Memo)>(&memo).unwrap()));
+/// A monitor had failed, and a node was fenced. A test of the executor reads the memo and the call records.
+#[test]
+fn a_node_of_73f3cc43_also_keeps_which_daemons_were_fenced() {
+    let state = state_of("73f3cc43");
+    let (store, _) = open_with_term(state.path(), 2);
+    assert_ticket_and_instance(state.path(), &store, (1, 26));
+    assert_inputs(state.path(), 9);
+    assert_actions_and_evidence(state.path());
+    assert_kept(&value_in(&state.path().join("configuration/successions")), &json!(store.successions()));
 }

@@ -32,6 +32,8 @@ mod process;
 mod process_info;
 mod process_tree;
 mod reason;
+#[cfg(test)]
+mod released_calls;
 mod runner;
 mod secrets;
 mod service;

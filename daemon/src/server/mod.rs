@@ -6,6 +6,8 @@ mod lines;
 mod only_archive;
 mod pacemaker;
 mod places;
+#[cfg(test)]
+mod released_lines;
 mod sender;
 mod socket;
 
