@@ -45,9 +45,9 @@ finish_drills() {
   fi
 }
 
-# The step `drills` has as many running as two cores can bear.
+# The steps `drills` and `other-drills` each have as many running as two cores can bear.
 make_room_for_drills() {
-  [[ " ${drills[*]} " != *" drills "* ]] || finish_drills
+  [[ ${drills[*]} != *drills* ]] || finish_drills
 }
 
 stop_drills() {
@@ -59,20 +59,36 @@ drills_of_upgrades() {
   grep "$1" '^RELEASED = True' tests/drills/cases/*.py | xargs basename --suffix=.py
 }
 
-step_drills() {
+# A checksum of the name decides, so a new drill doesn't push another one out of the sample.
+is_in_sample() {
+  local checksum
+  checksum=$(cksum <<<"$1")
+  [[ $1 == ordinary-* ]] || ((${checksum%% *} % 4 == 0))
+}
+
+# Starts the drills of the `sample`, or the `others`.
+start_part_of_drills() {
   prepare_drills
   $can_drill || return 0
-  local names slow='bundle-galera|remote-(many|reconnect-interval|hangs|power-loss|maintenance)'
-  mapfile -t names < <(drills_of_upgrades --files-without-match | grep --invert-match --line-regexp --extended-regexp "$slow")
+  local name part names=() slow='bundle-galera|remote-(many|reconnect-interval|hangs|power-loss|maintenance)'
+  for name in $(drills_of_upgrades --files-without-match | grep --invert-match --line-regexp --extended-regexp "$slow"); do
+    if is_in_sample "$name"; then part=sample; else part=others; fi
+    [ "$part" != "$1" ] || names+=("$name")
+  done
+  make_room_for_drills
   start_drills check "${names[@]}" --nuisance 1 --one-in 8
 }
+
+step_drills() { start_part_of_drills sample; }
+
+step_other_drills() { start_part_of_drills others; }
 
 step_upgrades() {
   prepare_drills
   $can_drill || return 0
   local release folder names released=()
   # Each release takes minutes to build, so the default is the last one.
-  for release in ${PENGINE_RELEASES:-0abdb427}; do
+  for release in ${PENGINE_RELEASES:-73f3cc43}; do
     if git cat-file -e "$release" 2>/dev/null; then
       folder=$(nice tests/drills/build-released "$release")
       released+=(--released "$folder")
@@ -86,7 +102,7 @@ step_upgrades() {
 }
 
 step_all_upgrades() {
-  PENGINE_RELEASES="160d11f 684e2a44 73a44d80 0abdb427" step_upgrades
+  PENGINE_RELEASES="160d11f 684e2a44 73a44d80 0abdb427 73f3cc43" step_upgrades
 }
 
 step_storms() {

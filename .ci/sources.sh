@@ -76,9 +76,20 @@ step_clippy() {
   install_services
   if [ ${#cluster[@]} != 0 ]; then
     nice cargo clippy --workspace --all-targets --all-features -- -D warnings
+  else
+    clippy_without_corosync
   fi
-  # Without the feature corosync, other code is compiled.
+}
+
+# Without the feature corosync, other code is compiled.
+clippy_without_corosync() {
   nice cargo clippy --workspace --all-targets --features pengine/serde,pengine/json -- -D warnings
+}
+
+step_features() {
+  install_component clippy
+  install_services
+  clippy_without_corosync
   nice cargo clippy --package pengine --no-default-features -- -D warnings
   nice cargo clippy --package pengined --no-default-features -- -D warnings
 }

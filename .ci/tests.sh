@@ -8,6 +8,10 @@ step_tests() {
   cargo test --workspace
 }
 
+step_thorough() {
+  PENGINE_THOROUGH=1 step_tests
+}
+
 step_benches() {
   cargo test --workspace --bench stages
 }

@@ -51,8 +51,8 @@ fn sources_of_libraries_with(setting: &str) -> Vec<(PathBuf, PathBuf)> {
     for manifest in files(root(), "toml") {
         let text = fs::read_to_string(&manifest).unwrap();
         let library = text.split("\n\n").find(|table| table.starts_with("[lib]")).unwrap_or_default();
-        // The package in `tests/units` runs the unit tests of the engine, and has no sources of its own.
-        let is_engine = ["pengine/engine/Cargo.toml", "tests/units/Cargo.toml"].iter().any(|path| manifest.ends_with(path));
+        // The package in `tests/units` runs the unit tests of the engine.
+        let is_engine = manifest.ends_with("pengine/engine/Cargo.toml");
         if library.lines().any(|line| line == setting) && !is_engine {
             sources.extend(files(&manifest.with_file_name("src"), "rs").into_iter().map(|file| (manifest.clone(), file)));
         }

@@ -1,5 +1,5 @@
 //! How many cases the random tests try, and those that go through long lists. By default they try a fixed sample, so that
-//! `cargo test` is quick. `.ci/run` sets `PENGINE_THOROUGH=1`, with which they try all.
+//! `cargo test` is quick. `.ci/run full` sets `PENGINE_THOROUGH=1`, with which they try all.
 
 use std::env;
 
