@@ -144,7 +144,7 @@ impl Entry {
             both.extend(changed_twice.map(|(id, _)| (*id).to_owned()));
         }
         if both.is_empty() {
-            return Ok(());
+            return self.check_reach(log, present);
         }
         // The first change that still holds comes next. The newest one may only be the undo of a change that was in the way before.
         let in_the_way = |entry: &Self| {
@@ -159,6 +159,19 @@ impl Entry {
         };
         let next = log.iter().filter(|entry| entry.number > self.number).find_map(in_the_way);
         Err(next.unwrap_or(LaterChange { number: None, elements: both, may_be_of_agent: false }))
+    }
+
+    /// Fails if a part of the change would stay. A resource has the same text after it has joined a group, for example, but is no
+    /// longer where it was added.
+    fn check_reach(&self, log: &[Self], present: &EditableCib) -> Result<(), LaterChange> {
+        let staying = |cib: &EditableCib| self.undone(cib).lacks_of_change(&self.after, &self.before);
+        let elements = Vec::from_iter(staying(present));
+        if elements.is_empty() {
+            return Ok(());
+        }
+        let cause = log.iter().rfind(|entry| entry.number > self.number && staying(&entry.before).is_empty());
+        let may_be_of_agent = cause.is_some_and(Self::may_be_of_agent);
+        Err(LaterChange { number: cause.map(|entry| entry.number), elements, may_be_of_agent })
     }
 
     /// The present configuration without this change.

@@ -1,6 +1,6 @@
 //! Takes over a change of the configuration that was made from an older version of it.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
 use super::edit::is_resource;
 use super::{EditableCib, ElementId, ElementRef, write_xml};
@@ -9,7 +9,7 @@ use super::{EditableCib, ElementId, ElementRef, write_xml};
 type Key = (String, String);
 
 /// Elements that only hold others. Tools create them with the first entry, and remove them with the last.
-const LISTS: [&str; 9] = [
+const LISTS: [&str; 11] = [
     "instance_attributes",
     "meta_attributes",
     "utilization",
@@ -19,6 +19,8 @@ const LISTS: [&str; 9] = [
     "op_defaults",
     "fencing-topology",
     "tags",
+    "alerts",
+    "acls",
 ];
 
 impl EditableCib {
@@ -28,19 +30,65 @@ impl EditableCib {
         let configuration = |cib: &Self| cib.section("configuration").map(ElementRef::element_id);
         if let (Some(old), Some(new), Some(own)) = (configuration(before), configuration(after), configuration(self)) {
             let moves = Moves::between(before, after, self);
-            for &(old, new, own) in moves.moved.values() {
+            for &(old, new, own) in moves.moved.values().chain(&moves.elsewhere) {
                 merge_element(old, new, self, own);
             }
             merge_element(before.element(old), after.element(new), self, own);
             moves.finish(self);
         }
     }
+
+    /// The elements whose change from `before` to `after` this configuration doesn't have. After a [merge](Self::merge), these are
+    /// the ones that somebody else has deleted or moved, so that the change could not be made.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lacks_of_change(&self, before: &Self, after: &Self) -> BTreeSet<String> {
+        let (old, new, own) = (facts(before), facts(after), facts(self));
+        let missing = new.iter().filter(|(fact, _)| !old.contains_key(fact) && !own.contains_key(fact));
+        // A list stays for the entries of others.
+        let left = old.iter().filter(|(fact, _)| !new.contains_key(fact) && own.contains_key(fact));
+        let left = left.filter(|(_, element)| !LISTS.contains(&element.name()));
+        missing.chain(left).map(|(_, &element)| owner_name(element).to_owned()).collect()
+    }
+}
+
+/// One thing that a configuration says about an element.
+#[derive(PartialEq, Eq, Hash)]
+enum Fact<'c> {
+    /// The element is a child of that one.
+    Place { element: Key, parent: Key },
+    /// A resource is the same wherever it is, so it has no parent here. Other ids may be references, which repeat.
+    Attribute { element: Key, parent: Option<Key>, name: &'c str, value: &'c str },
+}
+
+fn facts(cib: &EditableCib) -> HashMap<Fact<'_>, ElementRef<'_>> {
+    let mut facts = HashMap::new();
+    for element in cib.section("configuration").into_iter().flat_map(ElementRef::descendants).skip(1) {
+        let Some(parent) = element.parent() else { continue };
+        facts.insert(Fact::Place { element: key(element), parent: key(parent) }, element);
+        for (name, value) in element.attributes() {
+            let parent = (!is_resource(element.name())).then(|| key(parent));
+            facts.insert(Fact::Attribute { element: key(element), parent, name, value }, element);
+        }
+    }
+    facts
+}
+
+/// The name of the resource, node, constraint or the like that an element is part of.
+fn owner_name(element: ElementRef<'_>) -> &str {
+    let is_in_section =
+        |at: ElementRef<'_>| at.parent().and_then(ElementRef::parent).is_some_and(|top| top.name() == "configuration");
+    let mut ancestry = std::iter::successors(Some(element), |at| at.parent());
+    let owner = ancestry.find(|&at| is_resource(at.name()) || is_in_section(at)).unwrap_or(element);
+    owner.attr("uname").or(owner.id()).unwrap_or(owner.name())
 }
 
 /// The resources that enter or leave a group or clone. Seen from their parents, they are only removed in one place and added in another.
 struct Moves<'c> {
     /// Those that the change moves, by id: before, after, and in the present configuration.
     moved: BTreeMap<&'c str, (ElementRef<'c>, ElementRef<'c>, ElementId)>,
+    /// Those that only somebody else has moved. Their parents no longer lead to them.
+    elsewhere: Vec<(ElementRef<'c>, ElementRef<'c>, ElementId)>,
     /// The primitives that somebody else has put into a group or clone. They must not vanish with it.
     newcomers: Vec<(String, ElementId)>,
 }
@@ -49,8 +97,16 @@ impl<'c> Moves<'c> {
     fn between(before: &'c EditableCib, after: &'c EditableCib, present: &EditableCib) -> Self {
         let (old, new) = (resources(before).collect::<HashMap<_, _>>(), resources(after).collect::<HashMap<_, _>>());
         let place = |resource: ElementRef<'_>| resource.parent().map(key);
-        let mut moves = Self { moved: BTreeMap::new(), newcomers: Vec::new() };
+        let mut moves = Self { moved: BTreeMap::new(), elsewhere: Vec::new(), newcomers: Vec::new() };
         for (id, own) in resources(present) {
+            if let (Some(&old), Some(&new)) = (old.get(id), new.get(id))
+                && place(old) == place(new)
+                && place(old) != place(own)
+                && [key(old), key(new)] == [key(own), key(own)]
+                && write_xml(old) != write_xml(new)
+            {
+                moves.elsewhere.push((old, new, own.element_id()));
+            }
             match (old.get_key_value(id), new.get(id)) {
                 (Some((id, &old)), Some(&new))
                     if place(old) == place(own) && place(old) != place(new) && key(old) == key(new) =>
@@ -275,6 +331,27 @@ mod tests {
         is(merged(&(group.clone() + &two), &(one.clone() + &two), &both), &(one.clone() + &two));
         is(merged(&group, "", &both), &two);
         is(merged(&(group.clone() + &two), &group, &both), &both);
+    }
+
+    #[test]
+    fn a_change_follows_a_resource_that_somebody_else_has_moved() {
+        let (old, new) = ("<primitive id='1' x='1'/>", "<primitive id='1' x='2'/>");
+        let group = |member: &str| format!("<group id='g'>{member}</group>");
+        assert_eq!(merged(old, new, &group(old)), "<group id=g><primitive id=1 x=2/></group>");
+        assert_eq!(merged(&group(old), &group(new), old), "<primitive id=1 x=2/>");
+    }
+
+    #[test]
+    fn what_a_merge_could_not_do_is_named() {
+        let lacks = |before: &str, after: &str, present: &str| {
+            let (before, after, mut result) = (cib(before), cib(after), cib(present));
+            result.merge(&before, &after);
+            Vec::from_iter(result.lacks_of_change(&before, &after))
+        };
+        let (old, new) = ("<primitive id='1' x='1'/>", "<primitive id='1' x='2'/>");
+        let grouped = format!("<group id='g'>{old}</group>");
+        assert_eq!([lacks(old, new, ""), lacks(old, "", &grouped)], [["1"], ["1"]]);
+        assert_eq!([lacks(old, new, &grouped), lacks(old, "", ""), lacks(old, &grouped, new)], [[""; 0]; 3]);
     }
 
     #[test]
