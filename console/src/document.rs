@@ -18,17 +18,19 @@ use crate::session::{Draft, Edited, Rights, Session, User};
 pub(crate) struct WorkingCopy {
     pub(crate) text: String,
     pub(crate) version: Version,
+    /// The revision of the collected changes that it contains.
+    revision: u64,
 }
 
 /// Reads the configuration as it would be after the changes that the user has collected.
 pub(crate) async fn working_copy(app: &App, session: &Session) -> Result<WorkingCopy, Problem> {
     let (text, version) = bring_up_to_date(app, session).await?;
-    let changes: Vec<Change> = {
+    let (changes, revision): (Vec<Change>, u64) = {
         let basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner);
-        basket.kept().iter().map(|draft| draft.change.clone()).collect()
+        (basket.kept().iter().map(|draft| draft.change.clone()).collect(), basket.revision())
     };
     let text = if changes.is_empty() { text } else { outcome(app, &session.user, changes).await? };
-    Ok(WorkingCopy { text, version })
+    Ok(WorkingCopy { text, version, revision })
 }
 
 /// The same for a form that was sent. The answers to it could tell a user who may only look what a hidden value is.
@@ -89,6 +91,12 @@ pub(crate) async fn renew(
                 remove(&mut merged, &back).map_err(|error| Problem::Internal(error.to_string()))?;
                 draft.label += &format!(" (without {}, which no longer exists)", back.join(", "));
             }
+            let mut lacks = merged.lacks_of_change(&begun, &own);
+            lacks.retain(|name| !back.contains(name));
+            if !lacks.is_empty() {
+                let names = Vec::from_iter(lacks).join(", ");
+                draft.label += &format!(". This no longer applies to what was removed or moved meanwhile: {names}");
+            }
             let overwritten = overwritten(&begun, &present, &merged);
             if !overwritten.is_empty() {
                 draft.label +=
@@ -98,7 +106,7 @@ pub(crate) async fn renew(
             if *xml == present.to_xml() {
                 draft.label += ". Nothing is left to do";
             }
-            *edited = Edited { before: text, version: Some(version) };
+            (edited.before, edited.version) = (text, Some(version));
         }
         before.push(draft.change.clone());
     }
@@ -126,8 +134,8 @@ fn resources(cib: &EditableCib) -> BTreeSet<String> {
 
 /// The change that makes an edited working copy the configuration.
 pub(crate) fn replacement(label: String, copy: WorkingCopy, cib: &EditableCib) -> Draft {
-    let edited = Edited { before: copy.text, version: Some(copy.version) };
-    Draft { label, change: Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: None }), edited: Some(edited) }
+    let edited = Edited { before: copy.text, version: Some(copy.version), revision: copy.revision };
+    Draft { edited: Some(edited), ..Draft::new(label, Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: None })) }
 }
 
 /// Removes lists without attributes. The end of a standby leaves one, for instance, and in the text it would be a line that says nothing.

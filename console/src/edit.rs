@@ -10,7 +10,6 @@ use maud::{Markup, html};
 use pengine::AgentRecords;
 use pengine::cib::EditableCib;
 use pengine::crm_language::{CommandChange, LanguageError, LoadMode, LoadOptions, WriteOptions, difference, load, write_hiding};
-use pengine_control::Version;
 
 use crate::access::{Posted, Visitor};
 use crate::agents;
@@ -34,7 +33,7 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Ma
     let copy = working_copy(&app, &session).await?;
     in_background(move || {
         let text = text_of(&session, editable(&copy.text)?);
-        Ok(editor(&session, (copy.version, &text), &text, &html! {}, Origin::Cluster))
+        Ok(editor(&session, &text, &text, &html! {}, Origin::Cluster))
     })
     .await?
 }
@@ -54,8 +53,8 @@ enum Origin {
     User,
 }
 
-/// `base` is the text that the user has begun with, and `version` is its version.
-fn editor(session: &Session, (version, base): (Version, &str), text: &str, remarks: &Markup, origin: Origin) -> Markup {
+/// `base` is the text that the user has begun with.
+fn editor(session: &Session, base: &str, text: &str, remarks: &Markup, origin: Origin) -> Markup {
     let may_change = session.user.rights != Rights::Look;
     let content = html! {
         h1 { "Configuration" }
@@ -63,9 +62,9 @@ fn editor(session: &Session, (version, base): (Version, &str), text: &str, remar
             "This is the language of " code { "crm configure" } "."
             @if may_change { " Nothing changes before you have seen the plan and applied it." }
         }
-        form method="post" action=(EDIT) {
+        // After Back, a browser would fill in the old text, but not the base that belongs to it. The script restores both.
+        form method="post" action=(EDIT) autocomplete="off" {
             (token_field(session))
-            input type="hidden" name="version" value=(version);
             @if may_change {
                 input type="hidden" name="base" value=(base);
                 p #kept.verdict.notable hidden {
@@ -136,9 +135,11 @@ async fn submit(State(app): State<Shared>, Posted(session, fields): Posted<Field
     let copy = copy_to_change(&app, &session).await?;
     in_background(move || {
         let (text, base) = (fields.get("text"), fields.get("base"));
-        let seen: Version = fields.get("version").parse().unwrap_or_default();
-        let again = |remarks: Markup| editor(&session, (seen, base), text, &remarks, Origin::User).into_response();
-        if (seen.admin_epoch, seen.epoch) == (copy.version.admin_epoch, copy.version.epoch) {
+        let again = |remarks: Markup| editor(&session, base, text, &remarks, Origin::User).into_response();
+        let present = editable(&copy.text)?;
+        let present_text = text_of(&session, present.clone());
+        // The version would not tell whether changes were collected or cancelled since.
+        if lines(base).eq(lines(&present_text)) {
             return Ok(match read(&copy.text, text)? {
                 Err(errors) => again(language_errors(&errors)),
                 Ok(Edited { cib, .. }) => {
@@ -146,7 +147,7 @@ async fn submit(State(app): State<Shared>, Posted(session, fields): Posted<Field
                 }
             });
         }
-        // The text would take back what others have changed since it was loaded, so the user gets one with the changes of both.
+        // The text would take back what was changed since it was loaded, so the user gets one with the changes of both.
         let Some(Edited { cib: begun, .. }) = read(&copy.text, base)?.ok().filter(|_| !base.is_empty()) else {
             return Ok(again(html! {
                 p.verdict.bad role="alert" {
@@ -159,29 +160,38 @@ async fn submit(State(app): State<Shared>, Posted(session, fields): Posted<Field
             Ok(Edited { cib, .. }) => cib,
             Err(errors) => return Ok(again(language_errors(&errors))),
         };
-        let present = editable(&copy.text)?;
         let mut merged = present.clone();
         merged.merge(&begun, &own);
-        let notice = both_changes(&difference(&begun, &present), &difference(&begun, &own));
-        let (base, text) = (text_of(&session, present), text_of(&session, merged));
-        Ok(editor(&session, (copy.version, &base), &text, &notice, Origin::User).into_response())
+        let lacks = Vec::from_iter(merged.lacks_of_change(&begun, &own));
+        let notice = both_changes(&difference(&begun, &present), &difference(&begun, &own), &lacks);
+        Ok(editor(&session, &present_text, &text_of(&session, merged), &notice, Origin::User).into_response())
     })
     .await?
 }
 
-fn both_changes(theirs: &[CommandChange], own: &[CommandChange]) -> Markup {
+/// The lines of a text, whichever line ends a browser has given it.
+fn lines(text: &str) -> impl Iterator<Item = &str> {
+    text.split(['\r', '\n']).map(str::trim_end).filter(|line| !line.is_empty())
+}
+
+/// `lacks` are the elements whose change by the user is not in the text.
+fn both_changes(theirs: &[CommandChange], own: &[CommandChange], lacks: &[String]) -> Markup {
     let changed: BTreeSet<&str> = theirs.iter().map(|change| change.element.as_str()).collect();
     let shared: Vec<&str> =
         own.iter().map(|change| change.element.as_str()).filter(|element| changed.contains(element)).collect();
     html! {
         p.verdict.notable role="alert" {
-            "The configuration has changed since you opened this page. The text above now has the changes of both. Look at it, and show the plan again."
+            "The configuration or your collected changes have changed since you began this text. The text above now has those changes \
+             and your edit. Look at it, and show the plan again."
         }
         @if !shared.is_empty() {
             p.verdict.bad { "You both have changed " (shared.join(", ")) ". Check these: where you disagree, the text has the change of only one of you." }
         }
+        @if !lacks.is_empty() {
+            p.verdict.bad { "Your edit no longer applies to what was removed or moved meanwhile: " (lacks.join(", ")) "." }
+        }
         div.columns {
-            section #theirs { h2 { "What others have changed" } (changed_lines(theirs)) }
+            section #theirs { h2 { "What has changed meanwhile" } (changed_lines(theirs)) }
             section #own { h2 { "What you have changed" } (changed_lines(own)) }
         }
     }

@@ -108,6 +108,9 @@ fn offer(session: &Session, plan: &Rebalance) -> Markup {
 async fn rebalance(State(app): State<Shared>, Posted(session, form): Posted<Request>) -> Result<Redirect, Problem> {
     // The page says why there is nothing to do any more.
     let plan = read(&app, &session, form.most_moves).await?.1.ok().filter(|plan| !plan.moves.is_empty());
-    let draft = |plan| Draft { label: "Rebalance the cluster".to_owned(), change: rebalance_change(&plan), edited: None };
+    let draft = |plan| {
+        let draft = Draft::new("Rebalance the cluster".to_owned(), rebalance_change(&plan));
+        Draft { rebalance: Some(plan), ..draft }
+    };
     Ok(plan.map_or_else(|| Redirect::to(LOAD), |plan| collect(&session, draft(plan))))
 }

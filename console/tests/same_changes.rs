@@ -235,7 +235,7 @@ fn through_the_console() {
         }
         let plan = cluster.console.get("/changes", &[&cookies]);
         if !plan.body.contains(r#"name="plan""#) {
-            post("/changes/drop", "");
+            post("/changes/drop", &format!("revision={}", plan.field("revision")));
             return false;
         }
         let fields = ["version", "revision", "plan"].map(|name| format!("{name}={}", plan.field(name)));

@@ -152,18 +152,20 @@ function checkText(text) {
   });
 }
 
-// This tab keeps the text that somebody has begun until its plan appears. So it outlives the session, and a look at other pages.
+// This tab keeps the text that somebody has begun. So it outlives the session, and a look at other pages. Once its plan has appeared,
+// only Back leads to it.
 const KEPT = "text";
 
 function keepText(text) {
-  const { version, base } = text.form.elements;
+  const { base } = text.form.elements;
   const user = byId("user").textContent;
-  const keep = (isSent) => sessionStorage.setItem(KEPT, JSON.stringify({ user, text: text.value, version: version.value, base: base.value, isSent }));
+  const keep = (isSent) => sessionStorage.setItem(KEPT, JSON.stringify({ user, text: text.value, base: base.value, isSent }));
   const kept = JSON.parse(sessionStorage.getItem(KEPT));
+  // With another base, the text may have been applied.
+  const isBack = performance.getEntriesByType("navigation")[0]?.type === "back_forward" && kept?.base === base.value;
   if (!("present" in text.dataset)) keep(false);
-  else if (kept?.user === user && kept.text !== text.value) {
+  else if (kept?.user === user && kept.text !== text.value && (!kept.isPlanned || isBack)) {
     text.value = kept.text;
-    version.value = kept.version;
     base.value = kept.base ?? "";
     byId("kept").hidden = false;
     text.dispatchEvent(new Event("input"));
@@ -182,8 +184,9 @@ function startEditor() {
     if (text.readOnly) return;
     checkText(text);
     keepText(text);
-  } else if (location.pathname === "/changes" && JSON.parse(sessionStorage.getItem(KEPT))?.isSent) {
-    sessionStorage.removeItem(KEPT);
+  } else if (location.pathname === "/changes") {
+    const kept = JSON.parse(sessionStorage.getItem(KEPT));
+    if (kept?.isSent) sessionStorage.setItem(KEPT, JSON.stringify({ ...kept, isPlanned: true }));
   }
 }
 

@@ -73,10 +73,13 @@
       }),
     ],
   });
-  text.addEventListener("input", () => {
+  const follow = () => {
     const { doc } = view.state;
     if (text.value !== doc.toString()) view.dispatch({ changes: { from: 0, to: doc.length, insert: text.value } });
-  });
+  };
+  text.addEventListener("input", follow);
+  // A browser that fills the field again after Back sends no event for that.
+  window.addEventListener("pageshow", follow);
 
   const lineOf = (remark, doc) => doc.line(Math.min(Math.max(Number(remark.dataset.line), 1), doc.lines));
   const markLines = () => {

@@ -45,8 +45,7 @@ mod tests {
 
     #[test]
     fn only_the_name_of_the_node_confirms_that_it_is_off() {
-        let drafts =
-            |change| [Draft { label: String::new(), change: Change::Node { node: "n1".to_owned(), change }, edited: None }];
+        let drafts = |change| [Draft::new(String::new(), Change::Node { node: "n1".to_owned(), change })];
         let accepts = |typed| objection(&drafts(NodeChange::ConfirmOff), typed).is_none();
         assert_eq!(["", "yes", "n2", " n1 "].map(accepts), [false, false, false, true]);
         assert_eq!(objection(&drafts(NodeChange::Standby { on: true }), ""), None);

@@ -1,42 +1,44 @@
 //! The page with the collected changes and their plan.
 
-use std::collections::VecDeque;
 use std::sync::{Arc, PoisonError};
 
 use axum::Router;
 use axum::extract::State;
+use axum::http::StatusCode;
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{get, post};
 use maud::{Markup, html};
-use pengine_control::{ClientError, Refusal, Version};
+use pengine_control::{ClientError, Version};
 use serde::Deserialize;
 
-use super::apply::apply;
+use super::apply::apply_if_unchanged;
 use super::confirmation;
 use super::preview::{Preview, first_impossible, forecast, preview};
 use crate::access::{Posted, Visitor, WithToken};
 use crate::agents;
 use crate::app::{App, Shared};
 use crate::cluster::in_background;
-use crate::document::{bring_up_to_date, outcome, renew};
+use crate::document::{bring_up_to_date, outcome};
 use crate::layout::{page, token_field};
 use crate::links::{CHANGES, EDIT};
 use crate::problem::Problem;
-use crate::session::{Draft, Rights, Secret, Session};
+use crate::session::{Basket, Draft, Receipt, Rights, Secret, Session};
 use crate::wish::Wish;
 
-/// How often the plan is checked again if somebody else changes the configuration at the very moment of applying.
-const MOST_ATTEMPTS: u32 = 10;
+const OTHER_CHANGES: &str = "Nothing was done, because that plan is out of date. Its changes were applied, cancelled, replaced or added to \
+                             since, for example in another tab.";
 
 pub(crate) fn routes() -> Router<Shared> {
+    // The address of a button stays in the browser after a conflict, and somebody may load it again.
+    let to_plan = async || Redirect::to(CHANGES);
     Router::new()
         .route(CHANGES, get(show))
-        .route("/changes/add", post(add))
-        .route("/changes/remove", post(remove))
-        .route("/changes/drop", post(drop_all))
-        .route("/changes/collect", post(collect_more))
-        // The address stays in the browser after a conflict, and somebody may load it again.
-        .route("/changes/apply", post(apply_all).get(async || Redirect::to(CHANGES)))
+        .route("/changes/add", post(add).get(to_plan))
+        .route("/changes/remove", post(remove).get(to_plan))
+        .route("/changes/drop", post(drop_all).get(to_plan))
+        .route("/changes/collect", post(collect_more).get(to_plan))
+        .route("/changes/keep", post(keep_replaced).get(to_plan))
+        .route("/changes/apply", post(apply_all).get(to_plan))
 }
 
 #[derive(Debug, Deserialize)]
@@ -57,15 +59,19 @@ struct Removal {
 }
 
 #[derive(Debug, Deserialize)]
-struct Only {
+struct Decision {
     #[serde(default)]
     token: Secret,
+    /// The list that the user has seen.
+    revision: u64,
 }
 
 #[derive(Debug, Deserialize)]
 struct Continuation {
     #[serde(default)]
     token: Secret,
+    /// The list that the user has seen.
+    revision: u64,
     /// The user goes on with the text of the configuration.
     #[serde(default)]
     in_text: bool,
@@ -90,7 +96,7 @@ struct Application {
 macro_rules! with_token {
     ($($form:ty),*) => { $(impl WithToken for $form { fn token(&self) -> &Secret { &self.token } })* };
 }
-with_token!(Addition, Removal, Only, Continuation, Application);
+with_token!(Addition, Removal, Decision, Continuation, Application);
 
 /// Adds a change for the user, and shows the plan.
 pub(crate) fn collect(session: &Session, draft: Draft) -> Redirect {
@@ -115,7 +121,7 @@ pub(crate) async fn offer(app: &App, session: &Session, draft: Draft) -> Result<
 
 /// Adds what a button asks for. An impossible change would block the plan of the others, so it isn't added to them.
 async fn add(State(app): State<Shared>, Posted(session, form): Posted<Addition>) -> Result<Response, Problem> {
-    let draft = Draft { label: form.wish.label(), change: form.wish.change(), edited: None };
+    let draft = Draft::new(form.wish.label(), form.wish.change());
     let mut drafts = session.basket.lock().unwrap_or_else(PoisonError::into_inner).kept().to_vec();
     if !drafts.is_empty() {
         drafts.push(draft.clone());
@@ -131,89 +137,80 @@ async fn add(State(app): State<Shared>, Posted(session, form): Posted<Addition>)
     Ok(collect(&session, draft).into_response())
 }
 
-async fn remove(Posted(session, form): Posted<Removal>) -> Redirect {
-    let mut basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner);
-    if basket.revision() == form.revision {
-        basket.remove(form.at);
+async fn remove(State(app): State<Shared>, Posted(session, form): Posted<Removal>) -> Result<Response, Problem> {
+    if_seen(&app, &session, form.revision, |basket| basket.remove(form.at), CHANGES).await
+}
+
+async fn collect_more(State(app): State<Shared>, Posted(session, form): Posted<Continuation>) -> Result<Response, Problem> {
+    if_seen(&app, &session, form.revision, Basket::collect, if form.in_text { EDIT } else { "/" }).await
+}
+
+async fn keep_replaced(State(app): State<Shared>, Posted(session, form): Posted<Decision>) -> Result<Response, Problem> {
+    if_seen(&app, &session, form.revision, Basket::keep_replaced, CHANGES).await
+}
+
+async fn drop_all(State(app): State<Shared>, Posted(session, form): Posted<Decision>) -> Result<Response, Problem> {
+    if_seen(&app, &session, form.revision, Basket::clear, "/").await
+}
+
+/// Does something with the collected changes and goes on to the page `next`, if they are still those that the user has seen.
+async fn if_seen(
+    app: &App,
+    session: &Arc<Session>,
+    revision: u64,
+    act: impl FnOnce(&mut Basket),
+    next: &str,
+) -> Result<Response, Problem> {
+    {
+        let mut basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner);
+        if basket.revision() == revision {
+            act(&mut basket);
+            return Ok(Redirect::to(next).into_response());
+        }
     }
-    Redirect::to(CHANGES)
+    let notice = outdated(session.last_apply.lock().await.as_ref(), revision);
+    Ok(content(app, session, Some(&notice)).await?.into_response())
 }
 
-async fn collect_more(Posted(session, form): Posted<Continuation>) -> Redirect {
-    session.basket.lock().unwrap_or_else(PoisonError::into_inner).collect();
-    Redirect::to(if form.in_text { EDIT } else { "/" })
-}
-
-async fn drop_all(Posted(session, _): Posted<Only>) -> Redirect {
-    session.basket.lock().unwrap_or_else(PoisonError::into_inner).clear();
-    Redirect::to("/")
+/// Why a button of a plan with this revision does nothing.
+fn outdated(last_apply: Option<&Receipt>, revision: u64) -> String {
+    last_apply.filter(|receipt| receipt.revision == revision).map_or(OTHER_CHANGES, |receipt| &receipt.text).to_owned()
 }
 
 async fn apply_all(State(app): State<Shared>, Posted(session, form): Posted<Application>) -> Result<Response, Problem> {
     let version = form.version.parse().map_err(|error| Problem::Invalid(format!("{error}")))?;
-    let basket = || session.basket.lock().unwrap_or_else(PoisonError::into_inner);
-    if basket().drafts().is_empty() {
-        // The button was pressed twice.
-        return Ok(Redirect::to("/").into_response());
+    // A request ends when its browser goes elsewhere. That must not lose the changes halfway, so they have a task of their own.
+    let task = tokio::spawn(apply_seen(app.clone(), session.clone(), form, version));
+    match task.await.map_err(|error| Problem::Internal(error.to_string()))? {
+        Ok(()) => Ok(Redirect::to("/").into_response()),
+        Err((status, notice)) => Ok((status, content(&app, &session, Some(&notice)).await?).into_response()),
     }
-    let taken = basket().take(form.revision);
-    let Some(mut drafts) = taken else {
-        let notice = "These are not the changes that you saw when you pressed Apply, so nothing was done. This is the plan now.";
-        return Ok(content(&app, &session, Some(notice)).await?.into_response());
-    };
-    if let Some(notice) = confirmation::objection(drafts.make_contiguous(), &form.confirmed) {
-        basket().put_back(drafts);
-        return Ok(content(&app, &session, Some(&notice)).await?.into_response());
-    }
-    let problem = match apply_if_unchanged(&app, &session, &mut drafts, version, form.plan).await {
-        Ok(true) => return Ok(Redirect::to("/").into_response()),
-        Ok(false) => None,
-        Err(problem) => Some(problem),
-    };
-    basket().put_back(drafts);
-    // A new plan is no error: the page has what the user needs next.
-    let notice = match problem {
-        None => "The cluster has changed since you saw the plan, so nothing was done. This is the new plan.",
-        Some(Problem::Daemon(ClientError::Refused(Refusal::Stale { .. }))) => {
-            "Somebody else has changed the configuration meanwhile, so nothing was done. This is the new plan."
-        }
-        Some(problem) => {
-            return Ok((problem.status(), content(&app, &session, Some(&problem.to_string())).await?).into_response());
-        }
-    };
-    Ok(content(&app, &session, Some(notice)).await?.into_response())
 }
 
-/// Makes the changes, unless something else would happen than the user has seen. Changes of others that leave the plan as it is don't
-/// count. Returns whether the changes are made.
-async fn apply_if_unchanged(
-    app: &App,
-    session: &Arc<Session>,
-    drafts: &mut VecDeque<Draft>,
-    seen: Version,
-    fingerprint: u64,
-) -> Result<bool, Problem> {
-    let (count, mut attempts) = (drafts.len(), 1..MOST_ATTEMPTS);
-    loop {
-        let (document, present) = app.cluster.document(&session.user).await?;
-        if present != seen {
-            // After a failure, the page with the new plan says what is wrong.
-            let is_renewed = renew(app, &session.user, drafts.make_contiguous(), &document, present).await.is_ok();
-            let is_same = match preview(app, session, drafts.make_contiguous(), (document, present)).await {
-                Ok(preview) => preview.fingerprint == fingerprint,
-                // Without a plan, only the same configuration is safe. The daemon says what is wrong with the change.
-                Err(_) => (present.admin_epoch, present.epoch) == (seen.admin_epoch, seen.epoch),
-            };
-            if !(is_renewed && is_same) {
-                return Ok(false);
-            }
+/// Makes the changes that the user has seen. The error is the status and the notice of the page that says why not.
+async fn apply_seen(app: Shared, session: Arc<Session>, form: Application, version: Version) -> Result<(), (StatusCode, String)> {
+    let mut last_apply = session.last_apply.lock().await;
+    let basket = || session.basket.lock().unwrap_or_else(PoisonError::into_inner);
+    let Some(mut drafts) = basket().take(form.revision) else {
+        return Err((StatusCode::OK, outdated(last_apply.as_ref(), form.revision)));
+    };
+    let mut made = Vec::from_iter(drafts.iter().map(|draft| draft.label.clone()));
+    let result = if let Some(notice) = confirmation::objection(drafts.make_contiguous(), &form.confirmed) {
+        Err((StatusCode::OK, notice))
+    } else {
+        let result = apply_if_unchanged(&app, &session, &mut drafts, version, form.plan).await;
+        made.truncate(made.len() - drafts.len());
+        result.map_err(|setback| (setback.status(), setback.text(&made)))
+    };
+    let text = match &result {
+        Ok(()) => format!("That plan was already applied, so nothing more was done. Its changes were: {}.", made.join("; ")),
+        Err((_, notice)) => {
+            basket().put_back(drafts);
+            notice.clone()
         }
-        match apply(app, session, drafts, present).await {
-            Err(Problem::Daemon(ClientError::Refused(Refusal::Stale { .. })))
-                if drafts.len() == count && attempts.next().is_some() => {}
-            result => return result.map(|()| true),
-        }
-    }
+    };
+    *last_apply = Some(Receipt { revision: form.revision, text });
+    result
 }
 
 async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Markup, Problem> {
@@ -222,27 +219,33 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Ma
 
 async fn content(app: &App, session: &Arc<Session>, notice: Option<&str>) -> Result<Markup, Problem> {
     let present = bring_up_to_date(app, session).await;
-    let drafts = session.basket.lock().unwrap_or_else(PoisonError::into_inner).drafts().to_vec();
+    // The buttons must have the revision of the very changes that the plan is for.
+    let basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner).clone();
+    let drafts = basket.drafts();
     let content = if drafts.is_empty() {
-        html! { p { "No change is waiting. Choose one on the page of a resource or node, and its plan appears here." } }
+        html! {
+            p { "No change is waiting. Choose one on the page of a resource or node, and its plan appears here." }
+            p.soft { "Changes wait only as long as your session lasts. If you had to log in after pressing Apply, they were not made." }
+        }
     } else {
         let preview = match present {
-            Ok(present) => preview(app, session, &drafts, present).await,
+            Ok(present) => preview(app, session, drafts, present).await,
             Err(problem) => Err(problem),
         };
         html! {
-            (list(session, &drafts))
+            (replaced(session, &basket))
+            (list(session, &basket))
             @match preview {
-                Ok(preview) => { (confirmation::warning(&drafts)) (preview.markup) (buttons(session, Some(&preview))) }
+                Ok(preview) => { (confirmation::warning(drafts)) (preview.markup) (buttons(session, &basket, Some(&preview))) }
                 Err(problem) => {
-                    @let culprit = if drafts.len() > 1 { first_impossible(app, &session.user, &drafts).await } else { None };
+                    @let culprit = if drafts.len() > 1 { first_impossible(app, &session.user, drafts).await } else { None };
                     p.verdict.bad role="alert" {
                         @match culprit {
                             Some(draft) => { "“" (draft.label) "” can't be done. Take it out to see the plan of the others. " (problem) }
                             None => { "This can't be done: " (problem) }
                         }
                     }
-                    (buttons(session, None))
+                    (buttons(session, &basket, None))
                 }
             }
         }
@@ -252,9 +255,28 @@ async fn content(app: &App, session: &Arc<Session>, notice: Option<&str>) -> Res
     Ok(page(session, CHANGES, "Changes", &html! { h1 { (heading) } (notice) (content) }))
 }
 
+/// The hidden fields of a form that is about these changes.
+fn about(session: &Session, basket: &Basket) -> Markup {
+    html! { (token_field(session)) input type="hidden" name="revision" value=(basket.revision()); }
+}
+
+/// Names the changes whose place the present ones have taken.
+fn replaced(session: &Session, basket: &Basket) -> Markup {
+    html! {
+        @if !basket.replaced().is_empty() {
+            form #replaced.verdict.notable role="status" method="post" action="/changes/keep" {
+                (about(session, basket))
+                "This plan replaces one that you have not applied, so this will not be done: "
+                @for draft in basket.replaced() { "“" (draft.label) "” " }
+                button { "Keep both" }
+            }
+        }
+    }
+}
+
 /// The collected changes, each with a button that takes it out.
-fn list(session: &Session, drafts: &[Draft]) -> Markup {
-    let basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner);
+fn list(session: &Session, basket: &Basket) -> Markup {
+    let drafts = basket.drafts();
     html! {
         ol.drafts {
             @for (at, draft) in drafts.iter().enumerate() {
@@ -262,8 +284,7 @@ fn list(session: &Session, drafts: &[Draft]) -> Markup {
                     strong { (draft.label) } " "
                     @if drafts.len() > 1 {
                         form.inline method="post" action="/changes/remove" {
-                            (token_field(session))
-                            input type="hidden" name="revision" value=(basket.revision());
+                            (about(session, basket))
                             button name="at" value=(at) aria-label={ "Take out: " (draft.label) } { "Take out" }
                         }
                     }
@@ -274,32 +295,24 @@ fn list(session: &Session, drafts: &[Draft]) -> Markup {
 }
 
 /// What can be done with the changes. Without a plan they can only be dropped, or fixed as text.
-fn buttons(session: &Session, preview: Option<&Preview>) -> Markup {
-    let (revision, confirmation, is_text) = {
-        let basket = session.basket.lock().unwrap_or_else(PoisonError::into_inner);
-        (
-            basket.revision(),
-            confirmation::field(basket.drafts()),
-            basket.drafts().last().is_some_and(|draft| draft.label == Draft::LABEL_OF_TEXT),
-        )
-    };
+fn buttons(session: &Session, basket: &Basket, preview: Option<&Preview>) -> Markup {
+    let is_text = basket.drafts().last().is_some_and(Draft::is_text);
     html! {
         @if session.user.rights == Rights::Look { p { "You may look, but not change anything." } }
         div.buttons.decision {
             @if let Some(Preview { version, fingerprint, .. }) = preview && session.user.rights != Rights::Look {
                 form method="post" action="/changes/apply" {
-                    (token_field(session))
+                    (about(session, basket))
                     input type="hidden" name="version" value=(version);
-                    input type="hidden" name="revision" value=(revision);
                     input type="hidden" name="plan" value=(fingerprint);
-                    (confirmation)
+                    (confirmation::field(basket.drafts()))
                     button.main { "Apply" }
                 }
             }
-            form method="post" action="/changes/drop" { (token_field(session)) button { "Cancel" } }
+            form method="post" action="/changes/drop" { (about(session, basket)) button { "Cancel" } }
             @if preview.is_some() || is_text {
                 form method="post" action="/changes/collect" {
-                    (token_field(session))
+                    (about(session, basket))
                     @if preview.is_some() { button { "Add more changes first" } " " }
                     @if is_text { button name="in_text" value="true" { "Edit the text further" } }
                 }

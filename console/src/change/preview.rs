@@ -11,7 +11,6 @@ use pengine::simulate::Injections;
 use pengine::{Cib, Settings};
 use pengine_control::{Change, Forecast, ResourceChange, Version};
 
-use super::apply::batches;
 use super::removal::{Stopping, stopping};
 use super::staying::{primitives_of, staying};
 use super::{commands, configuration};
@@ -84,6 +83,16 @@ fn changes_of(drafts: &[Draft]) -> Vec<Change> {
     drafts.iter().map(|draft| draft.change.clone()).collect()
 }
 
+/// The changes as the daemon gets them, each with the number of its drafts. Those of the configuration that follow each other are one
+/// change: all of them are made, or none.
+pub(super) fn batches(drafts: &[Draft]) -> Vec<(Change, usize)> {
+    let batch = |drafts: &[Draft]| match drafts {
+        [only] if only.change.is_of_state() => (only.change.clone(), 1),
+        _ => (Change::Several { changes: drafts.iter().map(|draft| draft.change.clone()).collect(), base: None }, drafts.len()),
+    };
+    drafts.chunk_by(|one, next| !one.change.is_of_state() && !next.change.is_of_state()).map(batch).collect()
+}
+
 /// The first change that can't be made after those before it.
 pub(super) async fn first_impossible<'d>(app: &App, user: &User, drafts: &'d [Draft]) -> Option<&'d Draft> {
     for at in 0..drafts.len() {
@@ -94,9 +103,22 @@ pub(super) async fn first_impossible<'d>(app: &App, user: &User, drafts: &'d [Dr
     None
 }
 
+/// Whether the load has changed since a rebalance was planned, or the changes before it would change it.
+pub(super) async fn has_outdated_rebalance(app: &App, user: &User, drafts: &[Draft]) -> Result<bool, Problem> {
+    for (at, draft) in drafts.iter().enumerate() {
+        let Some(rebalance) = draft.rebalance.clone() else { continue };
+        let cib = Cib::parse(outcome(app, user, changes_of(&drafts[..at])).await?)
+            .map_err(|error| Problem::Internal(error.to_string()))?;
+        if !in_background(move || rebalance.is_current(&cib, &Settings { now: now(), ..Settings::default() })).await? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// The CIB after the changes, and what the cluster would do then. Fails if the cluster would refuse them.
 pub(super) async fn forecast(app: &App, user: &User, drafts: &[Draft]) -> Result<(String, Option<Forecast>), Problem> {
-    app.cluster.forecast(user, batches(drafts, None).into_iter().map(|(change, _)| change).collect()).await
+    app.cluster.forecast(user, batches(drafts).into_iter().map(|(change, _)| change).collect()).await
 }
 
 /// Plans the changes from the present document on.
@@ -106,6 +128,11 @@ pub(super) async fn preview(
     drafts: &[Draft],
     (before, version): (String, Version),
 ) -> Result<Preview, Problem> {
+    if has_outdated_rebalance(app, &session.user, drafts).await? {
+        let reason = "The migrations of the rebalance were chosen for another load, and could now make it less even. Cancel the \
+                      rebalance, and plan a new one on the page Load.";
+        return Err(Problem::Invalid(reason.to_owned()));
+    }
     let changes = changes_of(drafts);
     let (after, forecast) = forecast(app, &session.user, drafts).await?;
     let stopping = stopping(app, &session.user, &changes, forecast.as_ref()).await;

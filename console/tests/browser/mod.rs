@@ -1,5 +1,6 @@
 //! Uses the console as people do: in a browser, with a practice cluster.
 
+mod acknowledged;
 mod changes;
 pub mod cluster;
 mod create;

@@ -40,6 +40,21 @@ impl Page {
         self.browser.post("/url", json!({"url": url})).await.unwrap();
     }
 
+    /// Presses the browser's Back button.
+    pub async fn back(&self) {
+        self.browser.post("/back", json!({})).await.unwrap();
+    }
+
+    /// Does something in a second tab, and returns to this one.
+    pub async fn in_other_tab(&self, act: impl AsyncFnOnce()) {
+        let own = self.browser.get("/window").await.unwrap();
+        let other = self.browser.post("/window/new", json!({"type": "tab"})).await.unwrap();
+        self.browser.post("/window", json!({"handle": other["handle"]})).await.unwrap();
+        act().await;
+        self.browser.post("/goog/cdp/execute", json!({"cmd": "Page.close", "params": {}})).await.unwrap();
+        self.browser.post("/window", json!({"handle": own})).await.unwrap();
+    }
+
     /// The text that a person sees.
     pub async fn text(&self) -> String {
         self.script("return document.body.innerText").await.as_str().unwrap_or_default().to_owned()

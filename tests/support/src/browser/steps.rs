@@ -96,6 +96,11 @@ pub async fn add_as_text(page: &Page, service: &str) {
     page.has(&in_state(service, "running")).await;
 }
 
+/// Types a line at the end of the configuration's text.
+pub async fn add_line(page: &Page, line: &str) {
+    page.type_in_editor(&format!("{TO_THE_END}{line}\n")).await;
+}
+
 /// Chooses a value in a list.
 pub async fn choose(page: &Page, name: &str, value: &str) {
     page.select(&format!("//select[@name='{name}']/option[@value='{value}']")).await;

@@ -97,6 +97,12 @@ impl Rebalance {
         Ok(Self { capacity: fleet.capacities[loads.capacity].to_owned(), moves, before, after, holder })
     }
 
+    /// Whether these are still the moves to make. Under another load, they could leave it less even than it is.
+    #[must_use]
+    pub fn is_current(&self, cib: &Cib, settings: &Settings) -> bool {
+        Self::plan(cib, settings, self.moves.len()).is_ok_and(|plan| plan.moves == self.moves)
+    }
+
     /// The value of the attribute that asks for the moves.
     #[doc(hidden)]
     #[must_use]
