@@ -48,6 +48,9 @@ struct Cli {
     /// Private key of the certificate, in PEM format
     #[arg(long, value_name = "FILE", requires = "tls_cert")]
     tls_key: Option<PathBuf>,
+    /// Write the one-time login link to this file, which only you can read. Otherwise it is printed, but only to a terminal
+    #[arg(long, value_name = "FILE")]
+    link_file: Option<PathBuf>,
     /// File with the users of the console
     #[arg(long, value_name = "FILE", default_value = "/etc/pengine/console-users", global = true)]
     accounts: PathBuf,
@@ -116,8 +119,8 @@ fn serve(cli: Cli) -> Result<(), (String, u8)> {
         None if cli.pacemaker => App::new(Cluster::of_pacemaker(), cli.inputs),
         None => App::new(Cluster::of_daemon(cli.socket.unwrap_or_else(usual_socket)), cli.inputs),
     };
-    server::run(Listening { address: cli.listen, tls }, accounts, app).map_err(|error| {
-        let status = if matches!(error, ServerError::NeedsTls(_)) { USAGE } else { 1 };
+    server::run(Listening { address: cli.listen, tls, link_file: cli.link_file }, accounts, app).map_err(|error| {
+        let status = if matches!(error, ServerError::NeedsTls(_) | ServerError::LinkOnNetwork(_)) { USAGE } else { 1 };
         (error.to_string(), status)
     })
 }

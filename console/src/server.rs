@@ -5,8 +5,9 @@ mod headers;
 mod requests;
 mod tls;
 
-use std::io::{self, Write as _};
+use std::io::{self, IsTerminal as _, Write as _};
 use std::net::{SocketAddr, TcpListener};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -18,9 +19,10 @@ use axum::{Extension, Router};
 use axum_server::Handle;
 use axum_server::tls_rustls::{RustlsAcceptor, RustlsConfig};
 use maud::{Markup, html};
+use pengine_host::files::NewFile;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-use crate::access::{self, Accounts, PlainHttp};
+use crate::access::{self, Access, Accounts, LINK_TIME, PlainHttp};
 use crate::app::Shared;
 use crate::layout::bare_page;
 use crate::{assets, change, create, edit, forms, history, manual, node, overview, practice, service, trial};
@@ -40,6 +42,8 @@ pub(crate) struct Listening {
     pub(crate) address: SocketAddr,
     /// Without it, the console speaks HTTP.
     pub(crate) tls: Option<TlsFiles>,
+    /// The file that gets the one-time link.
+    pub(crate) link_file: Option<PathBuf>,
 }
 
 /// Why the console can't run.
@@ -50,6 +54,10 @@ pub(crate) enum ServerError {
          on a loopback address such as 127.0.0.1"
     )]
     NeedsTls(SocketAddr),
+    #[error(
+        "{0} can be reached from other machines, so there is no login link: leave out --link-file, and log in with an account"
+    )]
+    LinkOnNetwork(SocketAddr),
     #[error(transparent)]
     Tls(#[from] tls::TlsError),
     #[error("The console can't listen at {address}: {error}. Choose another address or port with --listen ADDRESS:PORT")]
@@ -60,10 +68,13 @@ pub(crate) enum ServerError {
 
 /// Serves the console until a signal ends it.
 pub(crate) fn run(listening: Listening, accounts: Accounts, app: Shared) -> Result<(), ServerError> {
-    let Listening { address, tls } = listening;
+    let Listening { address, tls, link_file } = listening;
     let is_local = address.ip().to_canonical().is_loopback();
     if tls.is_none() && !is_local {
         return Err(ServerError::NeedsTls(address));
+    }
+    if link_file.is_some() && !is_local {
+        return Err(ServerError::LinkOnNetwork(address));
     }
     let tls = tls.map(|files| files.load()).transpose()?;
     let unusable = |error| ServerError::Address { address, error };
@@ -81,12 +92,7 @@ pub(crate) fn run(listening: Listening, accounts: Accounts, app: Shared) -> Resu
         let cleaner = app.clone();
         tokio::spawn(async move { cleaner.access.remove_ended_sessions().await });
         let url = format!("{}://{}", if tls.is_some() { "https" } else { "http" }, name_of(address));
-        // Only users of this machine can use the link. If nobody reads the output, the console still runs.
-        let _ = if is_local {
-            writeln!(io::stdout(), "Open {url}/enter?key={}", app.access.new_link().text())
-        } else {
-            writeln!(io::stdout(), "Open {url}/")
-        };
+        announce(&url, is_local, link_file, &app.access)?;
         let mut server = axum_server::from_tcp(listener)?.handle(handle).acceptor(Limited::default()).http1_only();
         server.http_builder().http1().header_read_timeout(TIME_OF_HEADERS).max_buf_size(MOST_HEADERS);
         let routes = routes(app);
@@ -103,6 +109,24 @@ pub(crate) fn run(listening: Listening, accounts: Accounts, app: Shared) -> Resu
     // A question to a daemon that doesn't answer must not keep the console running.
     runtime.shutdown_background();
     Ok(result?)
+}
+
+/// Says where the console is. The one-time link gives the rights of this process, so it goes only to a terminal, or to a file that the
+/// user has named. Any other output may be a log.
+fn announce(url: &str, is_local: bool, link_file: Option<PathBuf>, access: &Access) -> io::Result<()> {
+    let new_link = || format!("{url}/enter?key={}", access.new_link().text());
+    let text = if let Some(path) = link_file {
+        let written = NewFile::create_private(&path).and_then(|file| file.write(&(new_link() + "\n")));
+        written.map_err(|error| io::Error::other(format!("{} can't be written: {error}", path.display())))?;
+        format!("Open {url}/\nThe login link is in {}.", path.display())
+    } else if is_local && io::stdout().is_terminal() {
+        format!("Open {}\nThis link works once, and for {} minutes.", new_link(), LINK_TIME.as_secs() / 60)
+    } else {
+        format!("Open {url}/\nLog in with an account. 'pengine console user add NAME' creates one.")
+    };
+    // If nobody reads the output, the console still runs.
+    let _ = writeln!(io::stdout(), "{text}");
+    Ok(())
 }
 
 async fn end_after_signal([mut interrupt, mut terminate]: [Signal; 2], handle: Handle<SocketAddr>) {

@@ -276,3 +276,24 @@ fn users_are_added_changed_and_removed() {
     assert!(user(&["add", "b ob"], "correct horse\n").1.contains("can't be the name of a user"));
     assert_eq!(user(&["list"], "").1, "alice  look\n");
 }
+
+#[test]
+fn the_link_is_printed_only_to_a_terminal() {
+    use std::io::{BufRead as _, BufReader};
+    use std::process::{Command, Stdio};
+
+    pengine_testing::needs::programs(&["script"]);
+    let folder = tempfile::tempdir().unwrap();
+    let line = format!("exec {} --practice --listen 127.0.0.1:0 --accounts users", env!("CARGO_BIN_EXE_pengine-console"));
+    for (words, has_link) in [(&["sh", "-c", &line][..], false), (&["script", "--quiet", "--command", &line, "/dev/null"], true)]
+    {
+        let mut command = Command::new(words[0]);
+        let mut console =
+            command.args(&words[1..]).current_dir(&folder).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+        let mut lines = BufReader::new(console.stdout.take().unwrap()).lines().map(Result::unwrap);
+        let first = lines.find(|line| line.starts_with("Open ")).unwrap();
+        pengine_testing::kill("TERM", &console.id().to_string());
+        console.wait().unwrap();
+        assert_eq!(first.contains("/enter?key="), has_link, "{first}");
+    }
+}

@@ -48,11 +48,14 @@ impl Console {
 
     pub fn start_program(folder: &Path, mut command: Command) -> Self {
         let log = std::fs::File::create(folder.join("log")).unwrap();
+        let link_file = folder.join("link");
+        command.arg("--link-file").arg(&link_file);
         let mut process = command.args(["--listen", "127.0.0.1:0"]).stdout(Stdio::piped()).stderr(log).spawn().unwrap();
         let mut line = String::new();
         BufReader::new(process.stdout.take().unwrap()).read_line(&mut line).unwrap();
-        let url = line.trim().strip_prefix("Open ").unwrap();
-        let (scheme, rest) = url.split_once("://").unwrap();
+        assert!(line.starts_with("Open "), "{line}");
+        let url = std::fs::read_to_string(link_file).unwrap();
+        let (scheme, rest) = url.trim().split_once("://").unwrap();
         let (address, link) = rest.split_once('/').unwrap();
         Self {
             process,

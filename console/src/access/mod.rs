@@ -35,13 +35,16 @@ pub(crate) use visitor::{HasAccess, Posted, Visitor, WithToken};
 use crate::cluster_name::ClusterName;
 use crate::session::{Rights, Secret, Session, User};
 
+/// How long the one-time link works. It stays in the scrollback of a terminal for much longer.
+pub(crate) const LINK_TIME: Duration = Duration::from_secs(10 * 60);
+
 /// Decides who gets in.
 #[derive(Debug, Default)]
 pub(crate) struct Access {
     sessions: Sessions,
     attempts: Attempts,
-    /// The secret of the one-time link, until somebody has used it.
-    link: Mutex<Option<Secret>>,
+    /// The secret of the one-time link and when it expires, until somebody has used it.
+    link: Mutex<Option<(Secret, Instant)>>,
     entrance: OnceLock<Entrance>,
     /// Nobody can change the cluster with this console.
     only_shows: bool,
@@ -91,13 +94,13 @@ impl Access {
     /// Makes the secret of a new one-time link.
     pub(crate) fn new_link(&self) -> Secret {
         let secret = Secret::random();
-        *self.link.lock().unwrap_or_else(PoisonError::into_inner) = Some(secret.clone());
+        *self.link.lock().unwrap_or_else(PoisonError::into_inner) = Some((secret.clone(), Instant::now() + LINK_TIME));
         secret
     }
 
     /// Begins a session for the user of the one-time link. The link doesn't work again.
-    pub(crate) fn enter_by_link(&self, secret: &Secret) -> Option<Secret> {
-        self.link.lock().unwrap_or_else(PoisonError::into_inner).take_if(|link| link == secret)?;
+    pub(crate) fn enter_by_link(&self, secret: &Secret, now: Instant) -> Option<Secret> {
+        self.link.lock().unwrap_or_else(PoisonError::into_inner).take_if(|(link, end)| link == secret && now < *end)?;
         let user = User { name: process_user(), rights: Rights::OfProcess };
         Some(self.begin(LoggedIn { user, account: None }))
     }
@@ -148,18 +151,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_link_works_once() {
+    fn the_link_works_once_and_expires() {
         let access = Access::default();
         let link = access.new_link();
-        assert!(access.enter_by_link(&Secret::of("another")).is_none());
-        assert!(access.enter_by_link(&link).is_some());
-        assert!(access.enter_by_link(&link).is_none());
+        assert!(access.enter_by_link(&Secret::of("another"), Instant::now()).is_none());
+        assert!(access.enter_by_link(&link, Instant::now() + LINK_TIME).is_none());
+        assert!(access.enter_by_link(&link, Instant::now()).is_some());
+        assert!(access.enter_by_link(&link, Instant::now()).is_none());
     }
 
     #[test]
     fn only_the_cookie_of_this_port_counts() {
         let access = Access::default();
-        let secret = access.enter_by_link(&access.new_link()).unwrap();
+        let secret = access.enter_by_link(&access.new_link(), Instant::now()).unwrap();
         access.open(7630, Accounts::new("/nowhere".into()));
         let session = |name: &str| {
             let cookie = format!("a=b; {name}={}", secret.text()).parse().unwrap();

@@ -2,6 +2,7 @@
 
 use std::net::SocketAddr;
 use std::sync::Arc;
+use std::time::Instant;
 
 use axum::Router;
 use axum::extract::{ConnectInfo, Form, Query, State};
@@ -14,7 +15,7 @@ use serde::Deserialize;
 
 use super::cookie::Transport;
 use super::target::Target;
-use super::{Access, Denial, Posted, WithToken, cookie};
+use super::{Access, Denial, LINK_TIME, Posted, WithToken, cookie};
 use crate::layout::bare_page;
 use crate::problem::Problem;
 use crate::session::{Secret, User};
@@ -66,7 +67,7 @@ fn form(token: &Secret, target: &Target, problem: Option<&Denial>) -> Markup {
                 label { "Password" input name="password" type="password" autocomplete="current-password" required; }
                 button { "Log in" }
             }
-            p { "Without an account, start " code { "pengine console" } " on the node itself. It prints a link that works once." }
+            p { "To get an account, run " code { "pengine console user add NAME" } " as root on the node." }
         },
     )
 }
@@ -150,14 +151,14 @@ async fn enter(
     Query(Entrance { key }): Query<Entrance>,
 ) -> Response {
     let address = client.ip().to_canonical();
-    let Some(secret) = access.enter_by_link(&key) else {
+    let Some(secret) = access.enter_by_link(&key, Instant::now()) else {
         if access.session(&headers).is_some() {
             return Redirect::to("/").into_response();
         }
-        tracing::warn!("A wrong or used one-time link came from {address}");
+        tracing::warn!("A wrong, used or expired one-time link came from {address}");
         let page = bare_page(
             "This link no longer works",
-            &html! { p { "Each link works once. Start the console again for a new one." } p { a href="/login" { "Log in" } } },
+            &html! { p { "Each link works once, and for " (LINK_TIME.as_secs() / 60) " minutes. Start the console again for a new one." } p { a href="/login" { "Log in" } } },
         );
         return (StatusCode::FORBIDDEN, page).into_response();
     };
