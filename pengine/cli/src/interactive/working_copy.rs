@@ -83,7 +83,7 @@ impl WorkingCopy {
 
 fn write_file(path: &Path, text: &str) -> Result<(), CommandError> {
     let failed = |error| CommandError::new(status::CANNOT_CREATE, format_args!("could not write '{}': {error}", path.display()));
-    NewFile::create(path).and_then(|file| file.write(text)).map_err(failed)
+    NewFile::create_for_cib(path).and_then(|file| file.write(text)).map_err(failed)
 }
 
 /// Makes a folder that only the user can read, if possible in the folder that the system empties when the user leaves.

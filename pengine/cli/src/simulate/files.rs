@@ -30,7 +30,7 @@ struct OutputFile {
 impl OutputFile {
     fn create(args: &SimulateArgs, path: Option<&Path>, status: u8) -> Result<Option<Self>, CommandError> {
         let Some(path) = path else { return Ok(None) };
-        let file = if args.tool_source.is_some() { NewFile::in_place(path) } else { NewFile::create(path) };
+        let file = if args.tool_source.is_some() { NewFile::in_place(path) } else { NewFile::create_for_cib(path) };
         let file =
             file.map_err(|error| CommandError::new(status, format_args!("could not create '{}': {error}", path.display())))?;
         Ok(Some(Self { path: path.to_owned(), status, file, written: None }))

@@ -59,7 +59,7 @@ impl<'a> OutputWriter<'a> {
         let format = Format::parse(format)?;
         let destination = destination.filter(|path| *path != Path::new("-"));
         let create = |path: &Path| {
-            NewFile::create(path).map_err(|error| {
+            NewFile::create_for_cib(path).map_err(|error| {
                 CommandError::new(status::CANNOT_CREATE, format_args!("could not create '{}': {error}", path.display()))
             })
         };

@@ -41,7 +41,7 @@ impl NewFile {
     ///
     /// If the file can't be created.
     pub fn create(path: &Path) -> io::Result<Self> {
-        Self::named_by_user(path, None)
+        Self::named_by_user(path, |old| old)
     }
 
     /// Does the same as [`NewFile::create`], but only the user can read the new file, whoever could read the old one.
@@ -50,16 +50,27 @@ impl NewFile {
     ///
     /// If the file can't be created.
     pub fn create_private(path: &Path) -> io::Result<Self> {
-        Self::named_by_user(path, Some(0o600))
+        Self::named_by_user(path, |_| Some(0o600))
+    }
+
+    /// Does the same as [`NewFile::create`] for a text that may have passwords, such as a CIB. If there is no old file whose mode it
+    /// keeps, only the user can read it.
+    ///
+    /// # Errors
+    ///
+    /// If the file can't be created.
+    pub fn create_for_cib(path: &Path) -> io::Result<Self> {
+        Self::named_by_user(path, |old| old.or(Some(0o600)))
     }
 
     /// Opens the file itself, for a caller that holds it open and would not see a new one. It keeps its text until it gets the new one.
+    /// If it doesn't exist, only the user can read it, because tools write CIBs this way.
     ///
     /// # Errors
     ///
     /// If the file can't be opened or created.
     pub fn in_place(path: &Path) -> io::Result<Self> {
-        let file = OpenOptions::new().write(true).create(true).truncate(false).open(path)?;
+        let file = OpenOptions::new().write(true).create(true).truncate(false).mode(0o600).open(path)?;
         Ok(Self { target: path.to_owned(), draft: None, file })
     }
 
@@ -79,7 +90,8 @@ impl NewFile {
         Self::draft_of(path.to_owned(), Some(mode))
     }
 
-    fn named_by_user(path: &Path, mode: Option<u32>) -> io::Result<Self> {
+    /// `mode` chooses by that of the old file. None leaves it to the umask.
+    fn named_by_user(path: &Path, mode: fn(Option<u32>) -> Option<u32>) -> io::Result<Self> {
         // A symbolic link stays; its target is replaced.
         let target = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
         let present = metadata_if_present(&target)?;
@@ -87,7 +99,7 @@ impl NewFile {
             let file = OpenOptions::new().write(true).open(&target)?;
             return Ok(Self { target, draft: None, file });
         }
-        Self::draft_of(target, mode.or_else(|| present.map(|present| present.mode() & 0o7777)))
+        Self::draft_of(target, mode(present.map(|present| present.mode() & 0o7777)))
     }
 
     fn draft_of(target: PathBuf, mode: Option<u32>) -> io::Result<Self> {

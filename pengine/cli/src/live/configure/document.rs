@@ -154,7 +154,7 @@ impl<'d> Document<'d> {
                 } else {
                     cib.to_xml()
                 };
-                NewFile::create(path).and_then(|file| file.write(&text)).map_err(failed)
+                NewFile::create_for_cib(path).and_then(|file| file.write(&text)).map_err(failed)
             }
             Self::Cluster(daemon) => {
                 let xml = cib.to_xml();
