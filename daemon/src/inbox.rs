@@ -2,7 +2,10 @@
 
 pub use crate::former_paths::inbox::*;
 
+use std::sync::Arc;
+
 use pengine_control::{Event as ClusterEvent, Refusal, Reply, Request};
+use pengine_host::agents::PrivateParameters;
 use tokio::sync::{broadcast, mpsc, oneshot};
 
 use crate::core::RequestSource;
@@ -30,6 +33,7 @@ pub enum Input {
 pub struct Inbox {
     inputs: mpsc::Sender<Input>,
     events: broadcast::Sender<ClusterEvent>,
+    private: Arc<PrivateParameters>,
 }
 
 impl Inbox {
@@ -43,7 +47,17 @@ impl Inbox {
     pub(crate) fn with_backlog(most_events: usize) -> (Self, InboxReceiver) {
         let (inputs, waiting) = mpsc::channel(MAX_INPUTS);
         let (events, _) = broadcast::channel(most_events);
-        (Self { inputs, events: events.clone() }, InboxReceiver { inputs: waiting, events })
+        (Self { inputs, events: events.clone(), private: Arc::default() }, InboxReceiver { inputs: waiting, events })
+    }
+
+    /// The same inbox for a node whose agents mark these parameters as private.
+    pub(crate) fn with_private_parameters(self, private: PrivateParameters) -> Self {
+        Self { private: Arc::new(private), ..self }
+    }
+
+    /// The parameters that are masked in the node's answers, beside those with the usual names of secrets.
+    pub(crate) fn private_parameters(&self) -> Arc<PrivateParameters> {
+        Arc::clone(&self.private)
     }
 
     /// Sends an event. It is dropped if the event loop has refusal.

@@ -13,6 +13,7 @@ use pengine::history::LogEntry;
 use pengine::{Cib, CibError};
 use pengine_control::{Version, exit_status};
 #[cfg(feature = "corosync")]
+use pengine_host::agents::PrivateParameters;
 use tokio::sync::watch;
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
@@ -561,14 +562,15 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     let kept = open(options)?;
     let own_node = OwnNode::find(options, &kept)?;
     let OpenedState { lock, store, archive, file, pacemaker_file, cib, .. } = kept;
+    let settings = executor_settings(options)?;
     let (inbox, receiver) = Inbox::new();
+    let inbox = inbox.with_private_parameters(PrivateParameters::of_machine(settings.ocf_roots.clone()));
 
     let server =
         Server::bind(&options.server)?.with_store(store.folder().to_owned()).with_inputs(own_node.exchange_inputs(&archive));
     let evidence = Arc::new(EvidenceStore::in_state(&options.state));
     let server = server.with_evidence(Arc::clone(&evidence));
     let pacemaker_sockets = pacemaker_sockets(options, &server, &inbox, own_node.name(), program.clone())?;
-    let settings = executor_settings(options)?;
     let server =
         server.with_directories(archive.folder(), &settings.ocf_roots).map_err(StartError::io("can't find its directories"))?;
     let records = IncidentRecords { evidence: Arc::clone(&evidence), inputs: archive.folder().to_owned() };

@@ -15,6 +15,7 @@ mod first_run;
 mod monitoring;
 mod other_users;
 mod preflight;
+mod readers;
 mod real_cluster;
 #[cfg(feature = "remote")]
 mod remote_daemon;

@@ -86,7 +86,7 @@ impl Command {
         let configure = |words: Vec<&str>| pengine_command(&[&["configure"], &words[..]].concat());
         match self {
             Self::Set(path, Some(value)) => {
-                configure(vec!["set", path, secrets.shown(path.split_once(".params.").map_or(path, |(_, name)| name), value)])
+                configure(vec!["set", path, &secrets.shown(path.split_once(".params.").map_or(path, |(_, name)| name), value)])
             }
             Self::Set(path, None) => configure(vec!["unset", path]),
             Self::Define(text) if text.starts_with("property ") => pengine_command(&text.split(' ').collect::<Vec<_>>()),

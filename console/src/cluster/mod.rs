@@ -10,8 +10,8 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use pengine::Cib;
 use pengine::cib::EditableCib;
+use pengine::{Audience, Cib, Settings};
 use pengine_control::{
     Change, Client, ClientError, ExtendedRequest, Forecast, LONGEST_HOLD_UP, Reply, ReplyDetails, Request, RequestOptions,
     SavedConfiguration, Version,
@@ -22,6 +22,7 @@ use pengine_host::time_zone::{local_zone, record_zone, with_assumed_zone};
 use pengine_practice::Controls;
 use tokio::sync::{Mutex as AsyncMutex, watch};
 
+use crate::agents;
 use crate::clock::now;
 use crate::cluster_name::ClusterName;
 use crate::problem::Problem;
@@ -191,9 +192,10 @@ impl Cluster {
         .await?
     }
 
-    /// Whether a user sees all that the console itself sees.
+    /// Whether a user sees all that the console itself sees, apart from secrets.
     pub(crate) async fn hides_nothing(&self, user: &User) -> Result<bool, Problem> {
-        let itself = User { name: String::new(), rights: Rights::OfProcess };
+        // Root has the same masks as a user with the same rights, and no list hides anything from it.
+        let itself = User { name: "root".to_owned(), rights: user.rights };
         let configuration = || Request::Cib { section: Some("configuration".to_owned()) };
         let of_user = self.ask(user, configuration()).await;
         let Ok(Reply::Cib { xml: of_user, .. }) = of_user else { return Ok(false) };
@@ -282,7 +284,11 @@ fn on_behalf(user: &User, request: Request) -> Request {
 
 fn ask_pacemaker(request: &Request) -> Result<Reply, Problem> {
     match request {
-        Request::OnBehalf { request, .. } => ask_pacemaker(request),
+        Request::OnBehalf { request, may_change: true, .. } => ask_pacemaker(request),
+        Request::OnBehalf { request, .. } => match ask_pacemaker(request)? {
+            Reply::Cib { xml, version } => Ok(Reply::Cib { xml: without_secrets(xml)?, version }),
+            other => Err(off_topic(other)),
+        },
         Request::Cib { .. } => {
             let xml = live_cib().map_err(|error| Problem::Unreachable(error.to_string()))?;
             let mut cib = EditableCib::parse(&xml).map_err(|error| Problem::Internal(error.to_string()))?;
@@ -294,6 +300,13 @@ fn ask_pacemaker(request: &Request) -> Result<Reply, Problem> {
             "The console only shows clusters that Pacemaker runs. Use Pacemaker's own commands to change them.",
         )),
     }
+}
+
+/// Pacemaker gives the console all secrets, so it does for a reader what our daemon would do.
+fn without_secrets(xml: String) -> Result<String, Problem> {
+    let cib = Cib::parse(xml).map_err(|error| Problem::Internal(error.to_string()))?;
+    let settings = Settings { now: now(), ..Settings::default() };
+    Ok(agents::catalog().secret_names([cib.root()]).view_for(Audience::Reader, &cib, &settings).to_xml())
 }
 
 fn pacemaker_view(moment: u64, known: Option<&View>) -> Result<View, Problem> {

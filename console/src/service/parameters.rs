@@ -44,7 +44,7 @@ pub(super) fn form(session: &Session, definition: ElementRef<'_>, typed: Option<
         @if let Some(agent) = &agent { p { "Agent: " code { (agent) } @if let Some(known) = known { ". " (known.summary) } } }
         @if let Some(Err(problem)) = &metadata { p.soft { (problem) "." } }
         @if session.user.rights == Rights::Look {
-            dl { @for (name, value) in &set { dt { (name) } dd { @if secrets.hides(name) { "(hidden)" } @else { (value) } } } }
+            dl { @for (name, value) in &set { dt { (name) } dd { @if secrets.hides(name) { "(hidden)" } @else { (secrets.shown(name, value)) } } } }
         } @else {
             form method="post" action={ (service_path(id)) "/parameters" } {
                 (token_field(session))
@@ -188,7 +188,7 @@ fn set_parameters(
         }
         let present = element(cib, id).and_then(|definition| values(definition).get(name).copied()).unwrap_or_default();
         if old.is_some_and(|old| old != present) && present != new {
-            return Err(contested(name, secrets.shown(name, present)));
+            return Err(contested(name, &secrets.shown(name, present)));
         }
         if new.is_empty() && known.zip(parameter(known, name)).is_some_and(|(known, parameter)| known.is_needed(parameter)) {
             return Err(format!("The agent needs {name}."));

@@ -15,7 +15,7 @@ use super::message::Element;
 use super::protocol::{self, OWN_SERVICE, ipc, name, with_payload};
 use crate::core::{Ask, Author, Checks, RequestSource};
 use crate::inbox::Inbox;
-use crate::server::named_user;
+use crate::server::{named_user, request_masked};
 
 /// How many requests of one remote node are answered at once.
 const MAX_AT_ONCE: usize = 8;
@@ -152,7 +152,7 @@ impl Caller {
             Request::Agent(what) => Request::Agent(what.on(&self.remote)),
             request => request,
         };
-        match self.inbox.request_as(source, request).await {
+        match request_masked(&self.inbox, source, request).await {
             Reply::Agent(AgentAnswer::Nodes { mut nodes, have_quorum }) => {
                 nodes.sort_by(|first, second| first.name.cmp(&second.name));
                 // Tools take the first node for their own.

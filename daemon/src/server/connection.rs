@@ -20,6 +20,7 @@ use tokio::time::timeout;
 
 use super::access::{Access, Peer, Policy};
 use super::lines::{Line, Lines};
+use super::secrets::{Masking, request_masked};
 use super::sender::{Sender, unknown_user};
 use crate::core::RequestSource;
 use crate::disk::saved_configurations;
@@ -98,16 +99,33 @@ impl Connection {
                     continue;
                 }
                 Ok((source, request)) if source.details.extended.as_deref().is_some_and(asks_for_files) => {
-                    let wanted = source.details.extended.clone();
-                    let reply = self.request(source, request).await;
-                    send(&mut output, &WithFields { message: &reply, fields: &self.files(wanted.as_deref(), &reply).await? })
-                        .await?;
+                    let reply = self.request(source.clone(), request).await;
+                    match self.masked_files(&source, &reply).await? {
+                        Ok(files) => send(&mut output, &WithFields { message: &reply, fields: &files }).await?,
+                        Err(refusal) => send(&mut output, &Reply::Refused(refusal)).await?,
+                    }
                     continue;
                 }
                 Ok((source, request)) => self.request(source, request).await,
             };
             send_line(&mut output, line_of_reply(reply)?.into()).await?;
         }
+    }
+
+    /// The files that a request asks for, without the secrets that its sender may not see.
+    async fn masked_files(&self, source: &RequestSource, reply: &Reply) -> io::Result<Result<ReplyDetails, Refusal>> {
+        let mut files = self.files(source.details.extended.as_deref(), reply).await?;
+        if files.configurations.is_empty() && files.inputs.is_empty() {
+            return Ok(Ok(files));
+        }
+        let masking = Masking::of(&self.inbox, source).await;
+        let masked = move || {
+            if let Some(masking) = masking? {
+                masking.mask_files(&mut files);
+            }
+            Ok(files)
+        };
+        Ok(spawn_blocking(masked).await?)
     }
 
     /// The saved configurations, inputs or evidence, if the cluster has allowed the request for them.
@@ -136,7 +154,7 @@ impl Connection {
             // This needs no answer of the node, because nothing is hidden from this peer.
             return Reply::Following;
         }
-        self.inbox.request_as(source, request).await
+        request_masked(&self.inbox, source, request).await
     }
 
     /// Sends all events from now on, until the follower disconnects or is too slow.

@@ -8,6 +8,7 @@ mod pacemaker;
 mod places;
 #[cfg(test)]
 mod released_lines;
+mod secrets;
 mod sender;
 mod socket;
 
@@ -32,6 +33,8 @@ use socket::Socket;
 
 pub use access::NoSuchGroup;
 pub(crate) use pacemaker::{Ending, FAREWELL_ARGUMENT, OWN_MARK, PacemakerSockets, SbdLink};
+#[cfg(feature = "remote")]
+pub(crate) use secrets::request_masked;
 #[cfg(feature = "remote")]
 pub(crate) use sender::named_user;
 pub use socket::BindError;

@@ -32,6 +32,7 @@ impl Sender {
         request: Request,
         mut details: RequestDetails,
     ) -> Result<(RequestSource, Request), Refusal> {
+        details.is_reader = self.access < Access::Write || matches!(request, Request::OnBehalf { may_change: false, .. });
         // The peer's own name needs no look-up, which could hang.
         let sender = match details.for_user.take().filter(|user| *user != self.user) {
             Some(user) => {

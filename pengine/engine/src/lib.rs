@@ -39,7 +39,7 @@ pub use analysis::{
     digests::{Digest, OperationDigests},
     left_alone::{LeftAlone, Objection},
     live_settings::{dissolved_with_live_settings, keep_live_settings},
-    masking::Masks,
+    masking::{Audience, Masks},
     rebalancing::Rebalancing,
     resource_settings::ResourceSettings,
     utilization::{Load, Utilization},

@@ -23,6 +23,7 @@ use tracing::warn;
 
 use super::super::access::Access;
 use super::super::connection::{LONGEST_LINE, SEND_TIME, UNAUTHORIZED_TIME, peer};
+use super::super::secrets::request_masked;
 use super::super::sender::Sender;
 use super::{FAREWELL_ARGUMENT, Shared, named_user, sbd};
 use crate::disk::saved_configurations;
@@ -279,7 +280,7 @@ impl Caller {
         let for_user = details.for_user.clone().or_else(|| self.named_user.clone());
         let details = RequestDetails { takes_copy: true, for_user, ..details };
         match self.sender.judge_from(Some(self.program.clone()), request, details).await {
-            Ok((source, request)) => shared.inbox.request_as(source, request).await,
+            Ok((source, request)) => request_masked(&shared.inbox, source, request).await,
             Err(refusal) => Reply::Refused(refusal),
         }
     }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 use clap::CommandFactory as _;
-use pengine::agent::SecretNames;
+use pengine::agent::{SecretNames, SourceText};
 use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
 use rustyline::{CompletionType, Config, Editor};
@@ -84,6 +84,7 @@ fn has_password(command: &str) -> bool {
     let names = SecretNames::default();
     command.split(|letter: char| letter.is_whitespace() || "=\"'".contains(letter)).any(|word| names.hides(word))
         || names.without_embedded(command) != command
+        || SourceText::new(command).quote(0..command.len()) != command
 }
 
 /// The file of the history in the user's state folder. Only the user can read it.

@@ -56,6 +56,12 @@ pub struct RequestDetails {
     /// The user whom the client names. The node that receives the request judges the name, and the coordinator ignores it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub for_user: Option<String>,
+    /// See [`Caller::masked`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub masked: Option<Vec<String>>,
+    /// The user may only read, so the node that has received the request masks the secrets in the answer.
+    #[serde(skip)]
+    pub is_reader: bool,
     /// The node may answer a query for the whole CIB from its own copy.
     #[serde(skip)]
     pub takes_copy: bool,
@@ -165,7 +171,9 @@ pub fn call_of(source: RequestSource, request: RequestId, what: Request) -> (Add
         on_stuck_removal,
         remote,
         original,
+        masked,
         for_user: _,
+        is_reader: _,
         takes_copy: _,
     } = details;
     let (what, is_tried) = match (ask, extended) {
@@ -177,7 +185,7 @@ pub fn call_of(source: RequestSource, request: RequestId, what: Request) -> (Add
         what,
         mode: if is_tried { Mode::Try(aim.map(|aim| *aim).unwrap_or_default()) } else { Mode::Do },
         terms: Terms { checks, needs_no_quorum, on_stuck_removal: on_stuck_removal.unwrap_or_default(), key, original },
-        by: Caller { limited, author, node, remote },
+        by: Caller { limited, author, node, remote, masked },
     };
     (Address { request, takes_details }, call)
 }

@@ -147,6 +147,9 @@ pub struct Caller {
     /// The remote node that has sent it there. Such callers may do only what agents need.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub remote: Option<String>,
+    /// The caller may only try changes, and gets no secrets. The list has the parameters that agents mark as private.
+    #[serde(skip)]
+    pub masked: Option<Vec<String>>,
 }
 
 /// The user and the program that request something, for the record of the last change in the configuration.

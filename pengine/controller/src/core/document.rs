@@ -111,7 +111,7 @@ impl Document {
         }
     }
 
-    fn replace(&mut self, cib: Cib) {
+    pub(super) fn replace(&mut self, cib: Cib) {
         let options = OptionValues::read(&cib, self.options.epoch_s());
         *self = Self { abandoned: self.abandoned, options, ..Self::of(cib) };
     }

@@ -65,7 +65,7 @@ use pengine::{Cib, CibError};
 use serde::{Deserialize, Serialize};
 
 pub use crate::verdict::version_of;
-pub use acl::{Requester, are_enabled as acls_are_enabled, may_follow};
+pub use acl::{Requester, are_enabled as acls_are_enabled, has_digests, may_follow, may_only_read};
 pub use action_logger::ActionLogger;
 pub use agent::*;
 pub use attributes::increment_in;
@@ -73,6 +73,7 @@ pub use authority::Authority;
 pub use call::{Address, Answer, Ask, Author, Call, Caller, FenceRequest, Mode, OnStuckRemoval, Terms};
 pub use calls::local_copy::LocalCopy;
 pub use calls::offline::answer_offline;
+pub use calls::section_answer;
 pub use change::Forget;
 pub use change::records::FAILED_ALERT;
 pub use command::{Command, Digests, ReportSource, Work, WorkerReport};

@@ -2,6 +2,7 @@
 
 use crate::rejection::Rejection;
 use pengine::Cib;
+use pengine::agent::SecretNames;
 use pengine::cib::storable::{as_stored, check_element, check_name, check_value};
 use pengine::cib::{ElementRef, write_xml};
 
@@ -16,6 +17,12 @@ fn oversized_parameters(cib: &Cib) -> impl Iterator<Item = &str> {
     let sections = ["resources", "rsc_defaults", "op_defaults"].into_iter().filter_map(|name| cib.section(name));
     let is_oversized = |pair: &ElementRef<'_>| pair.attr("value").is_some_and(|value| value.len() > MAX_PARAMETER_KIB << 10);
     sections.flat_map(ElementRef::descendants).filter(is_oversized).filter_map(|pair| pair.attr("name"))
+}
+
+/// Puts the present secrets in the place of their masks, whichever program has written these.
+pub(super) fn keep_masked_secrets(before: &Cib, after: &mut Cib) -> Result<(), Rejection> {
+    let root = after.root().element_id();
+    SecretNames::unmask(after.tree_mut(), root, before.root()).map_err(|masked| Rejection::Mistake(masked.to_string()))
 }
 
 /// Checks a changed configuration. One that was beyond a limit before can still be changed.

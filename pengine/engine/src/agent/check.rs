@@ -91,10 +91,10 @@ pub fn check<'p>(metadata: &AgentMetadata, parameters: impl IntoIterator<Item = 
         if known.deprecated {
             findings.push(AgentFinding::Deprecated { parameter: parameter(), successor: known.successor.clone() });
         }
-        // The value of a secret is in a file.
-        if !value.is_empty() && value != super::STORED_SECRET && !known.value.accepts(value) {
+        // The value of a secret is in a file, or masked.
+        if !["", super::STORED_SECRET, super::HIDDEN_VALUE].contains(&value) && !known.value.accepts(value) {
             let value = SecretNames::default().with_agent(Some(metadata)).shown(name, value);
-            let (value, expected) = (value.to_owned(), known.value.clone());
+            let (value, expected) = (value.into_owned(), known.value.clone());
             findings.push(AgentFinding::WrongValue { parameter: parameter(), value, expected });
         }
     }

@@ -42,9 +42,9 @@ pub use name::{AgentClass, AgentName, AgentNameError};
 pub use needs::needs_all_nodes_at_start;
 pub(crate) use needs::{Need, has_need};
 pub use parse::MetadataError;
-pub use secret::{HIDDEN_VALUE, STORED_SECRET, SecretNames, SecretValues, SourceText};
+pub use secret::{HIDDEN_VALUE, MaskedValue, STORED_SECRET, SecretNames, SecretValues, SourceText};
 #[doc(hidden)]
-pub(crate) use secret::{NUMBERED_MASK, SHORTEST_SEARCHED, masked, places_of};
+pub(crate) use secret::{NUMBERED_MASK, SHORTEST_SEARCHED, is_parameter, masked, places_of, readings, set_all};
 #[cfg(feature = "check")]
 pub(crate) use states::{is_kept_by_agent, is_setting_of_agent};
 pub(crate) use states::{is_state_attribute, state_reading};

@@ -25,5 +25,8 @@ pub use call::{EXIT_REASON_MARK, METADATA_TIMEOUT, MetadataError, ocf_variables}
 pub use catalog::{AgentCatalog, AgentError, agent_of};
 pub use folders::{AgentFolders, DEFAULT_PROVIDER, unit_name};
 #[cfg(feature = "catalog")]
+#[doc(hidden)]
+pub use private::PrivateParameters;
+#[cfg(feature = "catalog")]
 pub use remarks::{Remark, RemarkKind, is_own_agent, lifted_guards, parameters_of};
 pub use secrets::{SECRETS_FOLDER, SecretError, SecretFiles};

@@ -88,6 +88,16 @@ pub(crate) fn text_of_file(
     }
 }
 
+/// Converts the content of a file with this name to text, and unpacks it if the name says so.
+///
+/// # Errors
+///
+/// [`ReadError`].
+#[doc(hidden)]
+pub fn unpacked_text(name: &Path, bytes: Vec<u8>) -> Result<String, ReadError> {
+    text_of_file(name, bytes, |packing, packed| packing.unpack_at_most(packed, packing::LARGEST_MIB))
+}
+
 /// Reads a stream to its end as text.
 ///
 /// # Errors

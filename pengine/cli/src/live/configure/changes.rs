@@ -2,9 +2,8 @@
 
 use std::path::Path;
 
-use pengine::agent::{HIDDEN_VALUE, SecretNames};
 use pengine::cib::edit::is_resource;
-use pengine::cib::{EditableCib, ElementId, ElementRef, write_xml};
+use pengine::cib::{EditableCib, write_xml};
 use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, element, load, remove, write, write_hiding};
 use pengine::record::configured_remotes;
 use serde_json::json;
@@ -106,7 +105,8 @@ impl ShowArgs {
             .map(String::as_str)
             .collect();
         if is_xml {
-            hide_secrets(&mut cib, &secrets);
+            let root = cib.root().element_id();
+            secrets.mask(cib.tree_mut(), root);
             let xml = match ids {
                 [] => cib.section("configuration").map(write_xml).unwrap_or_default(),
                 ids => ids.iter().filter_map(|id| element(&cib, id)).map(write_xml).collect(),
@@ -121,13 +121,6 @@ impl ShowArgs {
         }
         Err(CommandError::new(status::CANNOT_CREATE, format_args!("there is no element with the id {}", unknown.join(", "))))
     }
-}
-
-fn hide_secrets(cib: &mut EditableCib, names: &SecretNames) {
-    let is_secret = |pair: &ElementRef<'_>| pair.attr("name").is_some_and(|name| names.hides(name));
-    let pairs = cib.root().descendants().filter(|element| element.name() == "nvpair" && element.attr("value").is_some());
-    let secrets: Vec<ElementId> = pairs.filter(is_secret).map(ElementRef::element_id).collect();
-    secrets.into_iter().for_each(|pair| cib.tree_mut().set(pair, "value", HIDDEN_VALUE));
 }
 
 impl LoadArgs {

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use clap::Args;
 use pengine::cib::ElementRef;
-use pengine::crm_language::{CommandChange, difference_hiding};
+use pengine::crm_language::{CommandChange, difference_hiding, difference_in_settings};
 use pengine_control::{ExtendedRequest, RequestOptions, exit_status};
 use pengine_controller::configuration_log::{self, Entry};
 use pengine_host::agents::AgentCatalog;
@@ -85,7 +85,7 @@ pub(super) fn diff_with_file(daemon: &Daemon, file: &Path) -> Result<(), Command
     let mut saved = source.parse_editable(&source.read_text()?)?;
     let (present, _) = daemon.configuration()?;
     Document::Cluster(daemon).keep_records(&present, &mut saved).notes().into_iter().for_each(print_note);
-    let changes = difference_hiding(&present, &saved, &AgentCatalog::new().secret_names([present.root(), saved.root()]));
+    let changes = difference_in_settings(&present, &saved, &AgentCatalog::new().secret_names([present.root(), saved.root()]));
     let text =
         |_| if changes.is_empty() { "The file has the same configuration as the cluster\n".to_owned() } else { lines(&changes) };
     daemon.show(text, &BTreeMap::from([("changes", &changes)]))

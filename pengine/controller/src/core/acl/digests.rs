@@ -42,7 +42,8 @@ pub(super) fn withhold(view: &mut Cib, cib: &Cib, present: &Cib, table: &Table) 
 }
 
 /// Whether a node attribute has the digests of the devices that have unfenced its node.
-pub(super) fn has_digests(attribute: &str) -> bool {
+#[must_use]
+pub fn has_digests(attribute: &str) -> bool {
     attribute.starts_with("#digests-")
 }
 

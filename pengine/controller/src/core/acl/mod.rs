@@ -26,6 +26,7 @@ use super::{Ask, Call, Caller, Draft, Mode, StateChange};
 use crate::rejection::{Rejection, SEE_CONFIGURATION};
 use rights::{Rights, Table};
 
+pub use digests::has_digests;
 pub(super) use records::check_draft as check_records_in_draft;
 pub(super) use remotes::check_draft as check_draft_of_remote;
 pub use rights::are_enabled;
@@ -205,6 +206,15 @@ pub(super) fn check_new_version(context: &Context, requester: &Requester, draft:
             Err(forbidden(requester, "increase the CIB's epoch or admin_epoch. That requires write access to the <cib> element"))
         }
         _ => Ok(()),
+    }
+}
+
+/// Whether the lists let a user change nothing. Lists that can't be used allow nothing either.
+#[must_use]
+pub fn may_only_read(cib: &Cib, requester: &Requester) -> bool {
+    match Rights::of(cib, requester) {
+        Ok(rights) => rights.is_some_and(|rights| rights.are_read_only()),
+        Err(_) => true,
     }
 }
 

@@ -7,6 +7,7 @@ pub(super) mod cleanup;
 mod forecast;
 mod former_primaries;
 pub(super) mod local_copy;
+mod masked;
 pub(super) mod offline;
 pub(super) mod outcome;
 mod overtaken;
@@ -38,6 +39,9 @@ enum Next {
 
 /// Answers a call, now or when it is carried out.
 pub(super) fn answer(core: &mut Core, address: Address, mut call: Call) {
+    if let Some(private) = call.by.masked.take().filter(|_| !call.needs_write()) {
+        return masked::answer(core, address, call, &private);
+    }
     overtaken::catch_up(&core.context, &mut call);
     match removal::rehearse(core, &call) {
         Ok(()) => answer_unrehearsed(core, address, call),
@@ -50,7 +54,7 @@ pub(super) fn answer_unrehearsed(core: &mut Core, address: Address, mut call: Ca
     let next = match permit(&core.context, &mut call) {
         Ok(Permitted::Fully) => carry_out(core, address, &call),
         Ok(Permitted::PartOf(cib)) => {
-            text_of(&cib, if let Ask::Cib { section } = &call.what { section.as_deref() } else { None }).map(Next::Answer)
+            section_answer(&cib, if let Ask::Cib { section } = &call.what { section.as_deref() } else { None }).map(Next::Answer)
         }
         Err(refusal) => Err(without_names(refusal)),
     };
@@ -82,7 +86,7 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Rej
         Ask::Verdict => Answer::Verdict { verdict: core.overview().verdict_for(by), local_copy: None },
         Ask::Metrics => Answer::Metrics(core.overview().metrics()),
         Ask::Follow => Answer::Following,
-        Ask::Cib { section } => text_of(context.document.cib(), section.as_deref())?,
+        Ask::Cib { section } => section_answer(context.document.cib(), section.as_deref())?,
         Ask::FencingHistory => Answer::Document { xml: fencing::history_text(context), version, forecast: None },
         Ask::Configurations => Answer::Document { xml: context.document.configuration(), version, forecast: None },
         Ask::Preview(change) => {
@@ -137,7 +141,11 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Rej
 }
 
 /// A document, or a section of it, as text.
-fn text_of(cib: &Cib, section: Option<&str>) -> Result<Answer, Rejection> {
+///
+/// # Errors
+///
+/// There is no such section.
+pub fn section_answer(cib: &Cib, section: Option<&str>) -> Result<Answer, Rejection> {
     let element = section.map_or(Some(cib.root()), |name| document::section(cib, name));
     let unknown = || Refusal::Unknown {
         what: "section".to_owned(),

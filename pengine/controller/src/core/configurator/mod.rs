@@ -33,7 +33,7 @@ use super::members::restarts::awaited_daemons;
 use super::obstacles;
 use super::option::align_renamed_options;
 use super::remotes::removal::check_removed_remotes;
-use super::storable::check_configuration;
+use super::storable::{check_configuration, keep_masked_secrets};
 use super::version_of;
 use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StartState, StateChange, Terms};
 use crate::rejection::{Aftermath, Rejection, Risk, StuckRemoval};
@@ -453,6 +453,7 @@ pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<D
             ConfigurationChange::StartState { node, state } => state.write(context, cib, node)?,
             ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
         }
+        keep_masked_secrets(context.document.cib(), cib)?;
         check_configuration(context.document.cib(), cib)?;
         align_renamed_options(context.document.cib(), cib);
         corrections = context.members.known(context.settings.has_cluster).reconcile(cib, reconciliation)?;

@@ -5,12 +5,14 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use super::{HIDDEN_VALUE, NUMBERED_MASK, Secrecy, SecretNames};
+use super::{HIDDEN_VALUE, NUMBERED_MASK, Secrecy, SecretNames, masked};
 
 /// Parts of the names of programs, and their short option for a password. Other programs take a port or a path there.
-const SHORT_OPTIONS: [(&[&str], &str); 4] = [
+const SHORT_OPTIONS: [(&[&str], &str); 6] = [
     (&["sshpass", "mongo", "hdbsql", "fence_", " login ", "rabbitmqadmin"], " -p"),
     (&["ipmitool", "sqlcmd", "isql", "mosquitto"], " -P"),
+    (&["ipmitool"], " -k"),
+    (&["ipmitool"], " -y"),
     (&["redis-cli", "valkey-cli"], " -a"),
     (&["ldap"], " -w"),
 ];
@@ -47,25 +49,11 @@ impl SecretNames {
         places
     }
 
-    /// The secrets in a text, to look for in other texts. `a;b` may also be the secret `a` and the next setting.
-    pub(crate) fn secrets_in<'t>(&self, text: &'t str) -> Vec<&'t str> {
-        let readings = |secret: &'t str| {
-            let ends = secret.match_indices([',', ';', '&', '@', ' ']).take(4);
-            std::iter::once(secret).chain(ends.map(|(end, _)| &secret[..end]))
-        };
-        self.embedded_in(text).into_iter().flat_map(|place| readings(&text[place])).collect()
-    }
-
     /// A text with stars for whatever has the form of a secret.
     #[doc(hidden)]
     #[must_use]
     pub fn without_embedded<'t>(&self, text: &'t str) -> Cow<'t, str> {
-        let (mut hidden, mut done) = (String::new(), 0);
-        for place in self.embedded_in(text) {
-            hidden.extend([&text[done..place.start], HIDDEN_VALUE]);
-            done = place.end;
-        }
-        if done == 0 { text.into() } else { (hidden + &text[done..]).into() }
+        with_stars(text, self.embedded_in(text))
     }
 
     /// Whether the value of this parameter is a secret itself, and not only where one comes from.
@@ -90,6 +78,33 @@ impl SecretNames {
         }
         places
     }
+}
+
+/// A text with stars in some places.
+pub(super) fn with_stars(text: &str, places: Vec<Range<usize>>) -> Cow<'_, str> {
+    if places.is_empty() {
+        text.into()
+    } else {
+        masked(text, places.into_iter().map(|place| (place, HIDDEN_VALUE)).collect()).into()
+    }
+}
+
+/// The secrets in some places of a text, to look for in other texts. `a;b` may also be the secret `a` and the next setting.
+pub(crate) fn readings(text: &str, places: Vec<Range<usize>>) -> Vec<&str> {
+    let mut found = Vec::new();
+    for secret in places.into_iter().map(|place| &text[place]) {
+        found.push(secret);
+        found.extend(secret.match_indices([',', ';', '&', '@', ' ']).take(4).map(|(end, _)| &secret[..end]));
+    }
+    found
+}
+
+/// All that follows the host, if a text is a URL.
+pub(super) fn path_of_url(text: &str) -> Option<Range<usize>> {
+    let (scheme, rest) = text.split_once("://")?;
+    let begin = text.len() - rest.len() + rest.find(['/', '?'])? + 1;
+    let is_url = scheme.trim_start().bytes().all(|byte| is_of_name(byte) || byte == b'+');
+    (is_url && begin < text.len() && !is_masked(&text[begin..])).then_some(begin..text.len())
 }
 
 fn is_of_name(byte: u8) -> bool {

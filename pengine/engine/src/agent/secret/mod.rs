@@ -1,16 +1,22 @@
-//! Which parameters are secret, and how texts for people hide them. Data that a program reads is never changed.
+//! Which parameters are secret, and how they are hidden from people and from programs that may only read.
 //!
 //! The scheduler's digests don't use this rule. They must leave out the same parameters as Pacemaker's.
 
+mod document;
 mod embedded;
 mod source;
 mod values;
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use super::AgentMetadata;
 use crate::cib::ElementRef;
 
+pub use document::MaskedValue;
+pub(crate) use document::{is_parameter, set_all};
+pub(crate) use embedded::readings;
 pub use source::SourceText;
 pub use values::SecretValues;
 pub(crate) use values::{SHORTEST_SEARCHED, masked, places_of};
@@ -25,7 +31,7 @@ pub const STORED_SECRET: &str = "lrm://";
 /// Many agents don't mark their passwords, so these parts of a name count, too.
 const SECRET_WORDS: [&str; 3] = ["passw", "passphrase", "secret"];
 /// These apply only at the end of a name, because `token_timeout` is not a secret.
-const SECRET_ENDINGS: [&str; 13] = [
+const SECRET_ENDINGS: [&str; 18] = [
     "token",
     "apikey",
     "api_key",
@@ -39,9 +45,16 @@ const SECRET_ENDINGS: [&str; 13] = [
     "bindpw",
     "masterauth",
     "cli_auth",
+    "hexadecimal_kg",
+    "private_key",
+    "account_key",
+    "auth_key",
+    "psk",
 ];
 /// The ends of names such as `passwd_script` and `password_file`.
 const SOURCE_ENDINGS: [&str; 3] = ["script", "file", "path"];
+/// These parts of a name say that the path of a URL in the value is a secret.
+const HOOK_WORDS: [&str; 2] = ["webhook", "recipient"];
 /// The attribute in which the history lists the parameters that an agent marks as private.
 const RECORDED_MARKS: &str = "op-secure-params";
 
@@ -104,8 +117,22 @@ impl SecretNames {
 
     /// The value of a parameter as people see it.
     #[must_use]
-    pub fn shown<'v>(&self, name: &str, value: &'v str) -> &'v str {
-        if self.hides(name) { HIDDEN_VALUE } else { value }
+    pub fn shown<'v>(&self, name: &str, value: &'v str) -> Cow<'v, str> {
+        if self.hides(name) { HIDDEN_VALUE.into() } else { embedded::with_stars(value, self.parts_of(name, value)) }
+    }
+
+    /// The secrets inside the value of a parameter.
+    fn parts_of(&self, name: &str, value: &str) -> Vec<Range<usize>> {
+        let is_hook = || HOOK_WORDS.iter().any(|word| name.to_ascii_lowercase().contains(word));
+        let mut places = self.embedded_in(value);
+        places.extend(embedded::path_of_url(value).filter(|_| is_hook()));
+        places
+    }
+
+    /// The names that were added.
+    #[doc(hidden)]
+    pub fn marked(&self) -> impl Iterator<Item = &str> {
+        self.marked.iter().map(String::as_str)
     }
 
     fn secrecy(&self, name: &str) -> Secrecy {
@@ -134,7 +161,7 @@ mod tests {
             (Secrecy::Secret, "password passwd monitor_password secret_key ssh_passphrase PASSWORD2 pin"),
             (
                 Secrecy::Secret,
-                "token api_token apikey api-key access_key community test_pass erlang_cookie MYSQL_PWD requirepass",
+                "token api_token apikey api-key access_key community test_pass erlang_cookie MYSQL_PWD requirepass hexadecimal_kg",
             ),
             (Secrecy::Source, "passwd_script snmp_priv_passwd_script password_file token_file"),
             (Secrecy::Open, "user username bypass pidfile token_timeout key"),

@@ -4,6 +4,7 @@
 
 use std::ops::Range;
 
+use super::embedded::path_of_url;
 use super::{HIDDEN_VALUE, RECORDED_MARKS, SecretNames};
 
 /// A configuration in XML or in the crm language, from which messages quote.
@@ -38,11 +39,21 @@ impl<'t> SourceText<'t> {
                 if names.hides(pair.name) || names_secret && pair.name == "value" {
                     secrets.push(pair.value.clone());
                 } else {
-                    let (start, places) = (pair.value.start, names.embedded_in(value(pair)));
+                    let (start, places) = (pair.value.start, names.parts_of(pair.name, value(pair)));
                     secrets.extend(places.into_iter().map(|place| start + place.start..start + place.end));
                 }
             }
         }
+        secrets.extend(paths_of_recipients(text));
+        secrets.sort_by_key(|secret| secret.start);
+        // A password in the query of a URL is part of its path.
+        secrets.dedup_by(|next, last| {
+            let overlaps = next.start < last.end;
+            if overlaps {
+                last.end = last.end.max(next.end);
+            }
+            overlaps
+        });
         Self { text, secrets }
     }
 
@@ -69,6 +80,27 @@ impl<'t> SourceText<'t> {
         }
         quoted + piece(done..part.end)
     }
+}
+
+/// The paths in `to URL` and in `<recipient value="URL">`.
+fn paths_of_recipients(text: &str) -> Vec<Range<usize>> {
+    let (mut paths, mut end) = (Vec::new(), 0);
+    let mut is_recipient = false;
+    for word in text.split_inclusive(|sign: char| sign.is_whitespace() || "\"'>".contains(sign)) {
+        let start = end;
+        end += word.len();
+        let word = word.trim_end_matches(|sign: char| sign.is_whitespace() || "\"'>".contains(sign));
+        if word.contains("://") {
+            let skipped = if word.starts_with("value=") { "value=".len() } else { 0 };
+            let path = path_of_url(&word[skipped..]).filter(|_| is_recipient);
+            paths.extend(path.map(|path| start + skipped + path.start..start + skipped + path.end));
+        } else if word == "to" || word.ends_with("<recipient") {
+            is_recipient = true;
+        } else if word.contains('<') || word == "params" {
+            is_recipient = false;
+        }
+    }
+    paths
 }
 
 fn pairs(text: &str) -> Vec<Pair<'_>> {

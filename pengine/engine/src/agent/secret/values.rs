@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::{HIDDEN_VALUE, STORED_SECRET, Secrecy, SecretNames};
+use super::{HIDDEN_VALUE, STORED_SECRET, Secrecy, SecretNames, readings};
 use crate::cib::ElementRef;
 use crate::cib::storable::plain;
 
@@ -32,7 +32,7 @@ impl SecretValues {
     #[must_use]
     pub fn in_document(root: ElementRef<'_>) -> Self {
         let pairs = root.descendants().flat_map(|element| {
-            let name = element.attr("name").unwrap_or_default();
+            let name = element.attr("name").unwrap_or(element.name());
             let texts = [(name, element.attr("value")), ("", element.attr("options")), ("", element.attr("run-command"))];
             texts.into_iter().filter_map(|(name, text)| Some((name, text?)))
         });
@@ -42,7 +42,8 @@ impl SecretValues {
     fn in_pairs<'p>(pairs: impl Iterator<Item = (&'p str, &'p str)>, names: &SecretNames) -> Self {
         let secrets = pairs.flat_map(|(name, value)| {
             // A few letters of a URL would also match ordinary words.
-            let embedded = names.secrets_in(value).into_iter().filter(|secret| secret.len() >= SHORTEST_SEARCHED);
+            let embedded =
+                readings(value, names.parts_of(name, value)).into_iter().filter(|secret| secret.len() >= SHORTEST_SEARCHED);
             embedded.chain((names.secrecy(name) == Secrecy::Secret).then_some(value))
         });
         // Logs are handled line by line, and most texts are cleaned before they are masked.

@@ -36,6 +36,17 @@ impl Tree {
         comments.collect::<Vec<Span>>().iter().map(|text| self.read(text).to_owned()).collect()
     }
 
+    /// Gives comments new texts. None keeps the old one.
+    pub(crate) fn change_comments(&mut self, change: impl Fn(&str) -> Option<String>) {
+        let mut comments = std::mem::take(&mut self.comments);
+        for comment in comments.values_mut().flatten() {
+            if let Some(text) = change(self.read(comment)).filter(|text| text != self.read(comment)) {
+                *comment = self.store(&text);
+            }
+        }
+        self.comments = comments;
+    }
+
     pub(super) fn put_comment(&mut self, place: CommentPlace, text: Span) {
         self.comments.entry(place).or_default().push(text);
     }

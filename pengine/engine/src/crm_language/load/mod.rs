@@ -4,7 +4,6 @@ mod containers;
 mod existing;
 mod ids;
 mod options;
-mod passwords;
 mod place;
 mod references;
 mod schema;
@@ -220,7 +219,6 @@ impl<'l> Loader<'l> {
         }
         // Errors that only follow from earlier ones would confuse.
         if self.errors.is_empty() {
-            self.check_passwords(commands);
             self.resolve_references(commands);
         }
         if self.errors.is_empty() {

@@ -2,6 +2,7 @@
 
 use super::existing::node_names;
 use super::{Command, LoadMode, Loader};
+use crate::agent::{HIDDEN_VALUE, SecretNames, set_all};
 use crate::cib::{ElementId, ElementRef, parse_interval_ms};
 use crate::crm_language::command::CommandKind;
 use crate::crm_language::dialect::Dialect;
@@ -63,9 +64,10 @@ impl Loader<'_> {
             return Err(Failure::new(Problem::IdInUse { id }, place));
         }
         self.ids.assign(self.cib.tree_mut(), new, old);
-        if let Some(old) = old {
-            self.keep_hidden_passwords(new, old);
-        }
+        // A text that was shown and changed has its passwords only as stars.
+        let secrets = SecretNames::behind_masks(self.get(new), old.map(|old| self.get(old)), self.cib.root())
+            .map_err(|_| Failure::new(Problem::HiddenPassword, command.place_of(HIDDEN_VALUE)))?;
+        set_all(self.cib.tree_mut(), &secrets);
         self.made.push((new, number));
         Ok(())
     }

@@ -47,7 +47,7 @@ impl Writer<'_> {
         let name = name.unwrap_or_default();
         let shared = pair.id().filter(|id| self.referenced.contains(id)).map_or_else(String::new, |id| format!("${id}:"));
         match pair.attr("value") {
-            Some(_) if self.secrets.is_some_and(|secrets| secrets.hides(name)) => format!("{name}=\"{HIDDEN_VALUE}\""),
+            Some(HIDDEN_VALUE) => format!("{shared}{}=\"{HIDDEN_VALUE}\"", self.name(name)),
             Some(text) if name == "target-role" => format!("{shared}{name}={}", value(self.dialect.role(text))),
             Some(text) => format!("{shared}{}={}", self.name(name), value(text)),
             None => format!("{shared}{name}"),

@@ -42,11 +42,14 @@ pub fn write_hiding(cib: &EditableCib, options: &WriteOptions<'_>, secrets: Opti
     let dialect = options.dialect.unwrap_or_else(|| Dialect::of_schema(cib.schema()));
     let mut cib = cib.clone();
     remove_defaults(&mut cib);
+    if let Some((secrets, top)) = secrets.zip(cib.section("configuration").map(ElementRef::element_id)) {
+        secrets.mask(cib.tree_mut(), top);
+    }
     let mut found = elements(&cib);
     found.sort_by_key(|&(kind, element)| (kind.rank(), sort_key(kind, element)));
     let configuration = cib.section("configuration").into_iter().flat_map(ElementRef::descendants);
     let referenced: FxHashSet<&str> = configuration.filter_map(|element| element.attr("id-ref")).collect();
-    let writer = Writer { cib: &cib, is_draft: false, dialect, secrets, referenced: &referenced };
+    let writer = Writer { cib: &cib, is_draft: false, dialect, referenced: &referenced };
     let is_wanted = |kind, element: ElementRef<'_>| {
         options.ids.is_none_or(|ids| {
             ids.iter().any(|id| id == id_of(kind, element) || Some(id.as_str()) == element.id() || id == kind.word())
@@ -77,7 +80,7 @@ pub(super) fn xml_command(element: ElementRef<'_>) -> String {
 
 fn with_draft_writer<T>(work: impl FnOnce(Writer<'_>) -> T) -> T {
     let (cib, referenced) = (&EditableCib::empty(""), &FxHashSet::default());
-    work(Writer { cib, dialect: Dialect::default(), secrets: None, is_draft: true, referenced })
+    work(Writer { cib, dialect: Dialect::default(), is_draft: true, referenced })
 }
 
 /// Gives each part of a command a line.
@@ -94,8 +97,6 @@ fn sort_key(kind: CommandKind, element: ElementRef<'_>) -> String {
 struct Writer<'w> {
     cib: &'w EditableCib,
     dialect: Dialect,
-    /// The parameters whose values are hidden.
-    secrets: Option<&'w SecretNames>,
     /// The element lacks its defaults, so its text can't be read again for a check. Names are quoted, and agents stay as they are.
     is_draft: bool,
     /// The ids that something refers to.
@@ -106,21 +107,12 @@ impl Writer<'_> {
     /// Writes an element with its comments: as a command, or as XML if the command would not give the same element (LANG-73).
     fn command(&self, kind: CommandKind, element: ElementRef<'_>) -> String {
         let comments: Vec<&str> = same::comments_in(element).collect();
-        let text = self.text(kind, element, None);
+        let text = lines(&self.parts(kind, element));
         let can_be_said = comments.iter().all(|comment| !comment.contains('\n'));
         let mut written: String = comments.iter().filter(|_| can_be_said).map(|text| format!("{}\n", comment(text))).collect();
         let is_same = can_be_said && !has_dotted_id(kind, element) && self.gives(&text, kind, element);
-        written.push_str(&match is_same {
-            true if self.secrets.is_some() => self.text(kind, element, self.secrets),
-            true => text,
-            false => self.xml(kind, element, can_be_said),
-        });
+        written.push_str(&if is_same { text } else { self.xml(kind, element, can_be_said) });
         written
-    }
-
-    fn text(&self, kind: CommandKind, element: ElementRef<'_>, secrets: Option<&SecretNames>) -> String {
-        let writer = Writer { secrets, ..*self };
-        lines(&writer.parts(kind, element))
     }
 
     /// Writes a name. crmsh quotes none (LANG-68), so an element of a configuration becomes XML if one needs that.

@@ -4,7 +4,6 @@ use std::fmt::Write;
 
 use super::same::comments_in;
 use super::{Writer, comment};
-use crate::agent::{HIDDEN_VALUE, SecretNames};
 use crate::cib::{ElementRef, write_attribute};
 use crate::crm_language::command::CommandKind;
 use crate::crm_language::dialect::Dialect;
@@ -12,7 +11,7 @@ use crate::crm_language::dialect::Dialect;
 impl Writer<'_> {
     /// Writes `xml ELEMENT`. Comments directly in the element stand before the command, unless they have several lines.
     pub fn xml(&self, kind: CommandKind, element: ElementRef<'_>, without_comments: bool) -> String {
-        let mut printer = Printer { text: String::from("xml "), depth_in_cib: element_depth(element), secrets: self.secrets };
+        let mut printer = Printer { text: String::from("xml "), depth_in_cib: element_depth(element) };
         // crmsh 4 leaves out the element around defaults.
         let is_default =
             matches!(kind, CommandKind::ResourceDefaults | CommandKind::OperationDefaults) && self.dialect == Dialect::Crmsh5;
@@ -33,11 +32,10 @@ fn element_depth(element: ElementRef<'_>) -> usize {
 }
 
 /// Writes elements with indentation. Lines are joined by backslashes.
-struct Printer<'s> {
+struct Printer {
     text: String,
     /// How deep the element of the command is in the CIB.
     depth_in_cib: usize,
-    secrets: Option<&'s SecretNames>,
 }
 
 /// What comes next.
@@ -47,7 +45,7 @@ enum Step<'t> {
     Comment(String, usize),
 }
 
-impl Printer<'_> {
+impl Printer {
     fn print(&mut self, top: ElementRef<'_>, indent: usize, without_comments: bool) {
         // There is no recursion, so a deep document can't overflow the call stack.
         let mut steps = vec![Step::Open(top, 0, false)];
@@ -58,9 +56,7 @@ impl Printer<'_> {
                         self.new_line(depth, indent);
                     }
                     self.text.push_str(&format!("<{}", element.name()));
-                    let is_hidden = self.secrets.zip(element.attr("name")).is_some_and(|(secrets, name)| secrets.hides(name));
                     for (name, value) in element.attributes() {
-                        let value = if is_hidden && name == "value" { HIDDEN_VALUE } else { value };
                         // Writing into a string can't fail.
                         let _ = write_attribute(&mut self.text, name, value);
                     }

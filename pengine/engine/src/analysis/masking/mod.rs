@@ -2,23 +2,25 @@
 //!
 //! Each secret gets its own mask, so a changed password is still a change. The digests in the histories are made to match.
 
+mod digests;
+mod view;
+
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::digests::histories;
-use crate::agent::{HIDDEN_VALUE, NUMBERED_MASK, SHORTEST_SEARCHED, STORED_SECRET, SecretNames, masked, places_of};
-use crate::cib::{Cib, ElementId, ElementRef, attributes_of};
+use crate::agent::{
+    HIDDEN_VALUE, NUMBERED_MASK, SHORTEST_SEARCHED, SecretNames, is_parameter, masked, places_of, readings, set_all,
+};
+use crate::cib::{Cib, ElementRef, attributes_of};
 use crate::model::Settings;
-use crate::read::history::matching::base_name;
-use crate::schedule::Snapshot;
+use digests::NewDigests;
 
-const DIGESTS: [&str; 3] = ["op-digest", "op-restart-digest", "op-secure-digest"];
+pub use view::Audience;
+
 /// The attributes that the scheduler passes on without reading them. In its other ones, a word that equals a secret is a chance match.
 const TEXTS: [&str; 9] =
     ["description", "exit-reason", "options", "run-command", "image", "path", "source-dir", "source-dir-root", "target-dir"];
-/// How the node attributes begin that have the id of a resource in their name, which may look like that of a secret.
-const OF_RESOURCES: [&str; 3] = ["fail-count-", "last-failure-", "master-"];
 
 /// What to put in the place of secrets.
 #[derive(Debug, Default)]
@@ -28,10 +30,7 @@ pub struct Masks {
     secrets: Vec<(String, String)>,
     /// The ids and the names of nodes.
     ids: BTreeSet<String>,
-    /// The primitives whose parameters have a secret.
-    primitives: BTreeSet<String>,
-    /// The new digest for each old one of these.
-    digests: BTreeMap<String, String>,
+    digests: NewDigests,
 }
 
 impl Masks {
@@ -54,9 +53,10 @@ impl Masks {
                 if matches!(attribute, "id" | "uname") && !self.ids.contains(value) {
                     self.ids.insert(value.to_owned());
                 }
-                // A script may have the secret in its command line, so such a parameter is masked as a whole.
-                let whole = self.is_secret(element, attribute, value).then_some(value);
-                for secret in whole.into_iter().chain(self.names.secrets_in(value)) {
+                let whole = self.names.is_whole_secret(element, attribute, value).then_some(value);
+                let parts =
+                    if whole.is_some() { self.names.embedded_in(value) } else { self.names.places_in(element, attribute, value) };
+                for secret in whole.into_iter().chain(readings(value, parts)) {
                     // A node has already masked the reasons of its failures, and one number for all would suggest one password.
                     if !secret.is_empty() && secret != HIDDEN_VALUE && self.mask_of(secret).is_none() {
                         self.secrets.push((secret.to_owned(), format!("{NUMBERED_MASK}{}]", self.secrets.len() + 1)));
@@ -64,24 +64,6 @@ impl Masks {
                 }
             }
         }
-    }
-
-    /// Whether a name says that the whole value of an attribute is a secret.
-    fn is_secret(&self, element: ElementRef<'_>, attribute: &str, value: &str) -> bool {
-        let name = match (element.name(), attribute) {
-            _ if value == STORED_SECRET => None,
-            ("nvpair", "value") => element.attr("name"),
-            // The rule must get the same mask as the node attribute that it is about.
-            ("expression", "value") => element.attr("attribute"),
-            // An agent may mark `id` or `type` as private, so marks don't count here.
-            _ => return SecretNames::default().is_secret(attribute),
-        };
-        let is_read = |name: &str| {
-            let is_amount = element.parent().is_some_and(|set| set.name() == "utilization") && value.parse::<i64>().is_ok();
-            let is_score = value.parse::<i64>().is_ok() || value.trim_start_matches(['+', '-']).eq_ignore_ascii_case("INFINITY");
-            is_amount || is_score && !is_parameter(element) && OF_RESOURCES.iter().any(|prefix| name.starts_with(prefix))
-        };
-        name.is_some_and(|name| self.names.hides(name) && !is_read(name))
     }
 
     /// Whether the scheduler may read a value as a name, a keyword or a number, so that a chance match must not change it.
@@ -102,10 +84,7 @@ impl Masks {
     fn find_digests(&mut self, cib: &Cib) {
         let mut masked = cib.clone();
         self.mask_values(&mut masked);
-        let settings = Settings::default();
-        let [old, new] = [cib, &masked].map(|cib| Snapshot::read(cib, &settings).expected_digests());
-        self.primitives.extend(old.iter().zip(&new).filter(|(old, new)| old != new).map(|((id, _), _)| id.clone()));
-        self.digests.extend(old.into_iter().zip(new).map(|((_, old), (_, new))| (old, new)));
+        self.digests.learn(cib, &masked, &Settings::default());
     }
 
     fn mask_of(&self, secret: &str) -> Option<&str> {
@@ -115,13 +94,13 @@ impl Masks {
     /// A text without the secrets of the documents, and without whatever else looks like one.
     #[must_use]
     pub fn hide(&self, text: &str) -> String {
-        self.hide_with(&self.secrets, text)
+        self.hide_with(self.names.embedded_in(text), &self.secrets, text)
     }
 
-    /// Masks what has the form of a secret, and these secrets in any place.
-    fn hide_with(&self, searched: &[(String, String)], text: &str) -> String {
+    /// Masks some places of a text, and these secrets in any place.
+    fn hide_with(&self, places: Vec<Range<usize>>, searched: &[(String, String)], text: &str) -> String {
         let with_mask = |place: Range<usize>| (place.clone(), self.mask_of(&text[place]).unwrap_or(HIDDEN_VALUE));
-        let mut places: Vec<_> = self.names.embedded_in(text).into_iter().map(with_mask).collect();
+        let mut places: Vec<_> = places.into_iter().map(with_mask).collect();
         for (secret, mask) in searched {
             // Logs have a secret of several lines line by line.
             for line in secret.lines().map(str::trim).filter(|line| line.len() >= SHORTEST_SEARCHED) {
@@ -144,64 +123,22 @@ impl Masks {
 
     fn apply(&mut self, cib: &mut Cib) {
         self.mask_values(cib);
-        let mut changes = Vec::new();
-        for (_, history) in histories(cib.root()) {
-            if history.id().is_some_and(|id| self.primitives.contains(base_name(id))) {
-                for (entry, name) in history.children().flat_map(|entry| DIGESTS.map(|name| (entry, name))) {
-                    changes.extend(entry.attr(name).map(|old| (entry.element_id(), name, self.digest_for(old))));
-                }
-            }
-        }
-        for element in cib.root().children_named("status").flat_map(ElementRef::descendants) {
-            let Some((_, list)) = pair(element).filter(|(name, _)| name.starts_with("#digests-")) else { continue };
-            let devices = list.split(',').map(|device| match device.rsplit_once(':') {
-                Some((name, old)) if self.primitives.iter().any(|id| name.starts_with(&format!("{id}:"))) => {
-                    format!("{name}:{}", self.digest_for(old))
-                }
-                _ => device.to_owned(),
-            });
-            changes.push((element.element_id(), "value", devices.collect::<Vec<_>>().join(",")));
-        }
-        set_all(cib, changes);
-    }
-
-    /// A digest of parameters that no document has would let somebody guess an earlier password, so it gets a number.
-    fn digest_for(&mut self, old: &str) -> String {
-        let number = self.digests.len();
-        self.digests.entry(old.to_owned()).or_insert_with(|| format!("{number:032x}")).clone()
+        self.digests.replace(cib);
     }
 
     fn mask_values(&self, cib: &mut Cib) {
         let mut changes = Vec::new();
         for element in cib.root().descendants() {
             for (attribute, value) in element.attributes() {
-                let masked = match self.mask_of(value) {
-                    Some(mask) if self.is_secret(element, attribute, value) => mask.to_owned(),
-                    _ if self.may_be_read(element, attribute, value) => self.hide_with(&[], value),
-                    _ => self.hide(value),
-                };
+                let places = self.names.places_in(element, attribute, value);
+                let searched = if self.may_be_read(element, attribute, value) { &[] } else { &self.secrets[..] };
+                let masked = self.hide_with(places, searched, value);
                 if masked != value {
                     changes.push((element.element_id(), attribute.to_owned(), masked));
                 }
             }
         }
-        set_all(cib, changes);
-    }
-}
-
-fn pair(element: ElementRef<'_>) -> Option<(&str, &str)> {
-    element.attr("name").zip(element.attr("value")).filter(|_| element.name() == "nvpair")
-}
-
-/// Whether an element is a pair that an agent gets.
-fn is_parameter(pair: ElementRef<'_>) -> bool {
-    let owner = pair.parent().filter(|set| set.name() == "instance_attributes").and_then(ElementRef::parent);
-    owner.is_some_and(|owner| !matches!(owner.name(), "node" | "transient_attributes"))
-}
-
-fn set_all(cib: &mut Cib, changes: Vec<(ElementId, impl AsRef<str>, String)>) {
-    for (element, name, value) in changes {
-        cib.tree_mut().set(element, name.as_ref(), &value);
+        set_all(cib.tree_mut(), &changes);
     }
 }
 
@@ -210,7 +147,7 @@ fn set_all(cib: &mut Cib, changes: Vec<(ElementId, impl AsRef<str>, String)>) {
 mod tests {
     use super::*;
     use crate::actions::digest::parameter_digest;
-    use crate::schedule::schedule;
+    use crate::schedule::{Snapshot, schedule};
 
     /// `db` is configured with one token, and was started with another.
     fn cluster(configured: &str, started: &str) -> Cib {
@@ -301,7 +238,7 @@ mod tests {
                     changes.push((element.element_id(), name, form.replace("HEAD", &format!("HEAD{number}x{place}"))));
                 }
             }
-            set_all(&mut cib, changes);
+            set_all(cib.tree_mut(), &changes);
             let text = masked(&cib);
             assert_eq!(text.lines().find(|line| line.contains("HEAD") || line.contains("TAIL")), None, "{form}");
         }
@@ -324,6 +261,19 @@ mod tests {
             let ids = |cib: &Cib| cib.root().descendants().filter_map(ElementRef::id).map(str::to_owned).collect::<Vec<_>>();
             assert_eq!(ids(&masked), ids(&cib));
             assert_eq!(plan(&masked), plan(&cib));
+        }
+    }
+
+    #[test]
+    fn a_reader_gets_no_secret_and_the_same_plan() {
+        let settings = Settings::default();
+        for (cib, actions) in [(cluster("first-one", "first-one"), 0), (cluster("second-one", "first-one"), 1)] {
+            let view = SecretNames::default().view_for(Audience::Reader, &cib, &settings);
+            assert_eq!(schedule(&view, &settings).summary().len(), actions);
+            let digest = cib.root().descendants().find_map(|entry| entry.attr("op-digest")).unwrap();
+            assert!(
+                [r#""first-one"#, r#""second-one"#, "url-secret", digest].iter().all(|secret| !view.to_xml().contains(secret))
+            );
         }
     }
 
