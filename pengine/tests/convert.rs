@@ -54,13 +54,32 @@ fn gives_the_expected_files(folder: &Path) -> Result<(), Failed> {
     if problems.is_empty() { Ok(()) } else { Err(problems.join("\n\n").into()) }
 }
 
+const NODES: &str = "node alice bob\nauto_failback on\nucast eth0 192.0.2.1\nucast eth0 192.0.2.2\n";
+
 /// Makes the files of a small cluster.
 fn small_cluster() -> tempfile::TempDir {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("haresources"), "alice 192.0.2.10 httpd\n").unwrap();
-    fs::write(folder.path().join("ha.cf"), "node alice bob\nauto_failback on\nucast eth0 192.0.2.1\nucast eth0 192.0.2.2\n")
-        .unwrap();
+    fs::write(folder.path().join("ha.cf"), format!("{NODES}stonith_host * wti_nps 192.0.2.9 secret\n")).unwrap();
     folder
+}
+
+/// OLD-7: without a device, the command asks for a choice.
+#[test]
+fn only_a_person_switches_fencing_off() {
+    let folder = small_cluster();
+    fs::write(folder.path().join("ha.cf"), NODES).unwrap();
+    let output = convert(folder.path(), &["ha.cf", "haresources", "-o", "new"]);
+    assert_eq!(output.status.code(), Some(64));
+    assert!(message(&output).contains("'--fencing on'") && !folder.path().join("new").exists(), "{}", message(&output));
+    for (choice, is_off) in [("on", false), ("off", true)] {
+        let output = convert(folder.path(), &["ha.cf", "haresources", "--fencing", choice]);
+        assert_eq!(output.status.code(), Some(0), "{}", message(&output));
+        assert_eq!(message(&output).contains("starts no service until you add one"), !is_off);
+        assert_eq!(String::from_utf8(output.stdout).unwrap().contains("stonith-enabled=false"), is_off);
+    }
+    let of_library = convert_text(&[InputFile { name: "haresources", text: "alice httpd\n" }], &|_| None).unwrap();
+    assert!(!of_library.configuration.contains("enabled=false"), "{}", of_library.configuration);
 }
 
 #[test]

@@ -6,8 +6,8 @@ use std::io::Write as _;
 use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
-use clap::Args;
-use pengine_convert::{Advice, Conversion, ConvertError, InputFile, convert};
+use clap::{Args, ValueEnum};
+use pengine_convert::{Advice, Conversion, ConvertError, InputFile, convert_with};
 use pengine_host::files::ReadError;
 
 use super::cluster::converted::Converted;
@@ -20,11 +20,13 @@ Examples:
     pengine convert /etc/ha.d/haresources /etc/ha.d/ha.cf
   Write the new configuration, and that of corosync, to a folder:
     pengine convert /etc/ha.d/haresources /etc/ha.d/ha.cf -o new
+  The same if the old cluster has no fence device, and you will add one:
+    pengine convert /etc/ha.d/haresources /etc/ha.d/ha.cf --fencing on -o new
   The same for rgmanager, with an address for a name that can't be resolved:
     pengine convert /etc/cluster/cluster.conf --address alice=192.0.2.11 -o new
 
-Exit status: 0 if the files were converted, 64 for wrong usage, or if a node has no address, 65 if a file can't be read or is none of
-heartbeat or rgmanager, 74 if the output can't be written, 105 if an output file exists.";
+Exit status: 0 if the files were converted, 64 for wrong usage, or if --fencing or a node's address is needed, 65 if a file can't be
+read or is none of heartbeat or rgmanager, 74 if the output can't be written, 105 if an output file exists.";
 
 /// The names of the written files.
 const CLUSTER: &str = "cluster.crm";
@@ -42,6 +44,9 @@ pub struct ConvertArgs {
     /// A node's addresses, one for each link [default: what the name leads to]
     #[arg(long, value_name = "NAME=ADDRESS[,ADDRESS...]")]
     address: Vec<String>,
+    /// Whether the new cluster fences; required if the files have no fence device
+    #[arg(long, value_name = "CHOICE")]
+    fencing: Option<Fencing>,
     /// Write cluster.crm, corosync.conf and its key to this folder, instead of cluster.crm to standard output
     #[arg(short, long, value_name = "FOLDER")]
     output: Option<PathBuf>,
@@ -50,14 +55,34 @@ pub struct ConvertArgs {
     force: bool,
 }
 
+/// A person's choice about fencing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Fencing {
+    /// No service starts until the cluster has a fence device
+    On,
+    /// A network failure can leave a service running on two nodes (split brain)
+    Off,
+}
+
 /// Converts the files. Returns the exit status.
 pub(super) fn run(args: &ConvertArgs) -> Result<u8, CommandError> {
     let texts: Vec<(String, String)> = args.files.iter().map(|path| read(path)).collect::<Result<_, _>>()?;
     let files: Vec<InputFile<'_>> = texts.iter().map(|(name, text)| InputFile { name, text }).collect();
-    let Conversion { configuration, corosync, mut notes } = convert(&files, &|_| None).map_err(|error| {
+    let fences = args.fencing.map(|choice| choice == Fencing::On);
+    let Conversion { configuration, corosync, mut notes } = convert_with(&files, &|_| None, fences).map_err(|error| {
         let status = if matches!(error, ConvertError::Different { .. }) { status::USAGE } else { status::UNREADABLE };
         CommandError::new(status, error)
     })?;
+    if fences.is_none() && notes.iter().any(|note| matches!(note.advice, Advice::NoFencing)) {
+        // They may say why a device of the old cluster could not be converted.
+        for note in notes.iter().filter(|note| !matches!(note.advice, Advice::NoFencing)) {
+            print_stderr(&note.to_string());
+        }
+        let problem = "nothing was converted, because the result would have no fence device. Without fencing, a network failure can \
+                       leave a service running on two nodes (split brain). Repeat the command with '--fencing on' and add a device \
+                       before you start the new cluster, or accept that risk with '--fencing off'";
+        return Err(CommandError::new(status::USAGE, problem));
+    }
     let Some(folder) = &args.output else {
         notes.iter().for_each(|note| print_stderr(&note.to_string()));
         if corosync.is_some() {

@@ -32,6 +32,7 @@ pub use notes::{Advice, Note, NoteKind};
 
 use draft::Draft;
 use format::Format;
+use pengine::cib::parse_bool;
 use pengine::crm_language::draft::{Command, pairs, text};
 use xml::XmlFile;
 
@@ -75,11 +76,21 @@ pub enum ConvertError {
 /// Converts the configuration files of one cluster.
 ///
 /// `advised` finds the monitor that an agent's meta-data advises. Without an answer, a known or general one is used.
+/// Fencing stays on even if the files have no fence device. The note [`Advice::NoFencing`] then says that nothing will start.
 ///
 /// # Errors
 ///
 /// See [`ConvertError`]. Mistakes in single lines are notes.
 pub fn convert(files: &[InputFile<'_>], advised: Advised<'_>) -> Result<Conversion, ConvertError> {
+    convert_with(files, advised, None)
+}
+
+/// Like [`convert`], for a person who has chosen whether the new cluster fences. That overrides what the files say.
+///
+/// # Errors
+///
+/// See [`ConvertError`].
+pub fn convert_with(files: &[InputFile<'_>], advised: Advised<'_>, fences: Option<bool>) -> Result<Conversion, ConvertError> {
     let mut known: Vec<(Format, InputFile<'_>)> = Vec::new();
     for file in files {
         let format = Format::of(*file).ok_or_else(|| ConvertError::Unknown { file: file.name.to_owned() })?;
@@ -100,9 +111,13 @@ pub fn convert(files: &[InputFile<'_>], advised: Advised<'_>) -> Result<Conversi
     };
     let nodes = corosync.iter().flat_map(|corosync| &corosync.nodes);
     let nodes: Vec<Command> = nodes.map(|node| Command::Node(node.name.clone())).collect();
-    let has_option = draft.properties.iter().any(|(name, _)| matches!(name.as_str(), "stonith-enabled" | "fencing-enabled"));
-    if !draft.commands.is_empty() && !draft.has_fencing() && !has_option {
-        draft.properties.extend(pairs(&[("stonith-enabled", "false")]));
+    let is_switch = |(name, _): &(String, String)| matches!(name.as_str(), "stonith-enabled" | "fencing-enabled");
+    if let Some(fences) = fences {
+        draft.properties.retain(|property| !is_switch(property));
+        draft.properties.extend(pairs(&[("stonith-enabled", if fences { "true" } else { "false" })]));
+    }
+    let is_off = draft.properties.iter().any(|property| is_switch(property) && parse_bool(&property.1) == Some(false));
+    if !draft.commands.is_empty() && !draft.has_fencing() && !is_off {
         let main = [Format::HaCf, Format::OldCib, Format::Haresources].into_iter().find_map(find).or(files.first().copied());
         let file = main.map_or("", |file| file.name).to_owned();
         draft.notes.push(Note { file, line: None, advice: Advice::NoFencing });

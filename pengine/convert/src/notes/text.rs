@@ -42,8 +42,7 @@ impl fmt::Display for Advice {
                 f.write_str("nothing says whether services return to their preferred node, so they stay: remove resource-stickiness if they should return")
             }
             Self::NoFencing => f.write_str(
-                "there is no fence device, so fencing is off (stonith-enabled=false): a lost node may still run its services. Add a \
-                 device, then remove this option",
+                "there is no fence device, and fencing is on, so the new cluster starts no service until you add one",
             ),
             Self::Outlets { agent } => {
                 write!(f, "{agent} finds a node's outlet by the node's name: if they differ, add pcmk_host_map=\"NODE:OUTLET\"")
