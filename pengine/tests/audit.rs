@@ -374,7 +374,7 @@ fn reports_follow_the_schema() {
 
 #[test]
 fn the_exit_status_shows_whether_every_service_survives() {
-    assert_eq!(audit("web-location-n", &[]).status.code(), Some(0));
+    assert_eq!(audit("web-location-n", &["--accept-split-brain"]).status.code(), Some(0));
     assert_eq!(audit("asymmetric-cluster", &[]).status.code(), Some(1));
     assert_eq!(audit("web-location-n", &["--depth=3"]).status.code(), Some(64));
     assert_eq!(audit("no-such-fixture", &[]).status.code(), Some(65));
@@ -385,4 +385,21 @@ fn the_order_does_not_depend_on_the_number_of_threads() {
     let alone = audit("active-active", &["--depth=2", "--all", "--jobs=1"]);
     assert!(!alone.stdout.is_empty());
     assert_eq!(alone.stdout, audit("active-active", &["--depth=2", "--all", "--jobs=7"]).stdout);
+}
+
+#[test]
+fn shared_storage_without_fencing_fails_unless_that_is_accepted() {
+    let with = |parameters: &str| {
+        format!("primitive files Filesystem directory=/srv {parameters} op monitor interval=20s\nproperty fencing-enabled=false")
+    };
+    let disk = with("device=/dev/sdb1 fstype=ext4");
+    Told::about_three("audit", &disk)
+        .has(1, &["FAILED: shared storage without fencing", "write to files", "--accept-split-brain"]);
+    Told::about_three("audit --output-as=json", &disk).has(1, &["unfenced_storage"]);
+    Told::about_three("audit --accept-split-brain", &disk).has(0, &["PASSED without fencing"]);
+    let export = with("device=nas:/srv fstype=nfs");
+    Told::about_three("audit", &export).has(1, &["shared storage without fencing"]);
+    for harmless in [with("device=/opt fstype=none options=bind"), format!("{export}\nclone everywhere files")] {
+        Told::about_three("audit", &harmless).has(0, &["PASSED without fencing"]);
+    }
 }

@@ -65,10 +65,12 @@ fn results(Results { verdict, idle }: &Results) -> Markup {
         report.services.iter().map(|service| (service, columns.iter().map(|column| column.fate_of(service)).collect())).collect();
     rows.sort_by_key(|(_, fates)| !fates.contains(&Fate::Lost));
     html! {
+        @if let Some(risk) = verdict.split_brain_text() { p.verdict.bad { (risk) } }
         @match report.scenarios.len() - sound {
             _ if !verdict.anything_runs => p.verdict.bad { "No resource is running, so the audit could not test how resources \
                 survive failures." },
             0 if !verdict.unpromoted.is_empty() => p.verdict.bad { "These resources have no primary even without a failure: " (verdict.unpromoted.join(", ")) },
+            0 if !verdict.unfenced_storage.is_empty() => {},
             0 => p.verdict.good {
                 (if idle.is_empty() { "Every resource" } else { "Every resource that runs" })
                 " survives each single failure" @if verdict.without_fencing { ", but only if a lost node is really off" } ". " (report.scenarios.len()) " failures were tried."

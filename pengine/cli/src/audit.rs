@@ -71,6 +71,9 @@ pub struct AuditArgs {
     /// Accept that these resources don't survive each failure, such as helpers that belong to one node
     #[arg(long, value_name = "RESOURCE,...", value_delimiter = ',')]
     accept_loss: Vec<String>,
+    /// Accept that two nodes may write to shared storage at once, because fencing is disabled
+    #[arg(long)]
+    accept_split_brain: bool,
     /// Number of nodes that have quorum [default: more than half of them, or one of two]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     quorum: Option<u16>,
@@ -139,6 +142,9 @@ impl AuditArgs {
         premises = self.accept_loss.iter().fold(premises, |premises, resource| premises.accepting_loss_of(resource));
         if self.assume_fencing {
             premises = premises.working_fencing();
+        }
+        if self.accept_split_brain {
+            premises = premises.accepting_split_brain();
         }
         self.quorum.into_iter().fold(premises, |premises, nodes| premises.quorum(nodes.into()))
     }

@@ -24,6 +24,8 @@ pub(super) struct Environment {
     pub agents: Agents,
     /// The controller is ours, not that of Pacemaker. A configuration without live state counts as ours.
     pub is_own: bool,
+    /// The audit may pass although shared storage has no fencing.
+    pub accepts_split_brain: bool,
     /// Operations are under way.
     pub has_pending: bool,
     pub locks: Locks,
@@ -65,7 +67,8 @@ impl Environment {
         unfenced.retain(|node| fencing.is_some() && cluster.node_named(node).is_some_and(|node| cluster[node].unclean));
         assumptions.extend((!unfenced.is_empty()).then(|| Assumption::FencingKeepsFailing(unfenced.iter().cloned().collect())));
         let is_own = Policy::of(cib) == Policy::Careful || is_of_no_cluster(cib);
-        (Self { fencing, quorum, agents, is_own, has_pending: has_pending(cib), locks, caveats, unfenced }, assumptions)
+        let (accepts_split_brain, has_pending) = (premises.accepts_split_brain, has_pending(cib));
+        (Self { fencing, quorum, agents, is_own, accepts_split_brain, has_pending, locks, caveats, unfenced }, assumptions)
     }
 
     /// Goes on from a cluster that has become stable.

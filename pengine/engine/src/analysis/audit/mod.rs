@@ -21,6 +21,7 @@ pub(crate) mod roll;
 mod scenario;
 mod scope;
 mod services;
+mod shared_storage;
 pub(crate) mod situation;
 mod stability;
 mod verdict;

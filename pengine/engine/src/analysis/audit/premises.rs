@@ -18,6 +18,7 @@ pub struct Premises {
     pub(super) fencing_works: bool,
     pub(super) quorum: Option<usize>,
     accepted: Vec<String>,
+    pub(super) accepts_split_brain: bool,
     /// The names and ids of the nodes in corosync.conf.
     voters: Vec<String>,
 }
@@ -114,6 +115,12 @@ impl Premises {
         let mut absent = if self.knows_voters() { never_joined(cib, cluster) } else { Vec::new() };
         absent.retain(|&node| !self.voters.iter().any(|voter| *voter == cluster[node].name || *voter == cluster[node].id));
         absent
+    }
+
+    /// It is known and accepted that, without fencing, two nodes may write to shared storage at once.
+    #[must_use]
+    pub fn accepting_split_brain(self) -> Self {
+        Self { accepts_split_brain: true, ..self }
     }
 
     /// It is known and accepted that this resource doesn't survive each failure. For a group or clone, that holds for all in it.

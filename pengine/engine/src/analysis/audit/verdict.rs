@@ -6,6 +6,7 @@ use super::environment::{cluster_nodes, count_members};
 use super::loops::Loop;
 use super::outcome::ScenarioReport;
 use super::services::{leaves, service_of};
+use super::shared_storage;
 use super::stability::StableState;
 use super::{Assumption, Audit, AuditRemedy, AuditReport, Caveat, End, Premises, Scenario};
 use crate::analysis::blocked::Blocker;
@@ -28,7 +29,8 @@ const SUBJECTS: usize = 10;
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[non_exhaustive]
 pub struct Verdict {
-    /// Whether the cluster passes: services run, all are as they should be, and they survive each single failure.
+    /// Whether the cluster passes: services run, all are as they should be, they survive each single failure, and no
+    /// shared storage lacks fencing.
     pub sound: bool,
     /// Whether any service runs that is no fence device. Otherwise the scenarios show nothing.
     pub anything_runs: bool,
@@ -47,6 +49,9 @@ pub struct Verdict {
     pub warnings: Vec<Caveat>,
     /// Whether the results hold only if a lost node is really off, because the cluster doesn't fence it.
     pub without_fencing: bool,
+    /// The shared storage that two nodes could then write to at once. It is empty if that risk is accepted.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub unfenced_storage: Vec<String>,
     /// What the audit has assumed.
     pub assumptions: Vec<Assumption>,
     /// What helps against the first findings.
@@ -165,7 +170,10 @@ impl Audit {
             })
         });
         let remedies = self.remedy(&self.cib, &idle, &idle_causes, None).into_iter().chain(of_failure).collect();
-        let sound = anything_runs && unpromoted.is_empty() && report.passes();
+        let without_fencing = self.assumptions.contains(&Assumption::LostNodesAreOff);
+        let is_at_risk = without_fencing && !self.environment.accepts_split_brain;
+        let unfenced_storage = if is_at_risk { shared_storage::among(&self.cib, self.services.running()) } else { Vec::new() };
+        let sound = anything_runs && unpromoted.is_empty() && unfenced_storage.is_empty() && report.passes();
         Verdict {
             sound,
             anything_runs,
@@ -177,7 +185,8 @@ impl Audit {
             weak_points,
             remedies,
             warnings: self.caveats.clone(),
-            without_fencing: self.assumptions.contains(&Assumption::LostNodesAreOff),
+            without_fencing,
+            unfenced_storage,
             assumptions: self.assumptions.clone(),
         }
     }

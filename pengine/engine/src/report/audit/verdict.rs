@@ -27,6 +27,7 @@ impl Verdict {
             some(self.weak_points.len(), "single point", "of failure"),
             some(report.stopped.len(), "resource", self.idle_words()),
             some(self.unpromoted.len(), "resource", "without a primary"),
+            (!self.unfenced_storage.is_empty()).then(|| "shared storage without fencing".to_owned()),
             restless.then(|| "in some scenarios the cluster keeps repeating actions without end".to_owned()),
         ];
         let problems: Vec<String> = problems.into_iter().flatten().collect();
@@ -47,6 +48,18 @@ impl Verdict {
         // These gaps matter, also if no scenario shows them.
         let gravest = self.warnings.iter().find(|warning| warning.is_grave());
         verdict + &gravest.map_or_else(String::new, |warning| format!(" Warning: {warning}."))
+    }
+
+    /// What the lack of fencing means for shared storage, if the audit fails for that.
+    #[must_use]
+    pub fn split_brain_text(&self) -> Option<String> {
+        (!self.unfenced_storage.is_empty()).then(|| {
+            format!(
+                "Fencing is disabled. If a node hangs or is cut off, two nodes write to {} at once (split brain), which can \
+                 destroy the data. Add a fence device, and enable fencing.",
+                listed(&self.unfenced_storage, "resources")
+            )
+        })
     }
 
     /// A service that has failed may still run, for example after a failed stop.
@@ -87,6 +100,9 @@ impl Verdict {
         let affected: Vec<String> = affected.cloned().collect();
         if !affected.is_empty() {
             page.line(format_args!("This affects {}.", listed(&affected, "resources")));
+        }
+        if let Some(risk) = self.split_brain_text() {
+            page.line(format_args!("{risk} To accept the risk instead, use --accept-split-brain."));
         }
         let (points, others) = self.weak_points.split_at(shown.min(self.weak_points.len()));
         section(&mut page, "Single points of failure", points, |page, point| write_causes(page, &point.to_text(), &point.causes));
