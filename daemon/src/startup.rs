@@ -374,20 +374,13 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
         }
         (Some(_), None) => info!("continuing with the saved configuration"),
         (None, Some(file)) => info!("starting with the configuration in {}", file.file().display()),
-        (None, None) if mode == Mode::Standalone => {
-            info!(
-                "starting with an empty configuration and fencing-enabled=false, because nobody could fence a standalone machine"
-            );
-        }
         (None, None) => info!("starting with an empty configuration"),
     }
-    let empty = match mode {
-        Mode::Standalone => disk::EMPTY_STANDALONE,
-        Mode::Cluster => disk::EMPTY,
-    };
     #[cfg(feature = "corosync")]
     let lineage = loaded.document.as_deref().map(cluster::Lineage::of_saved).unwrap_or_default();
-    let cib = disk::first_configuration(&mut store, loaded.document, file.as_ref(), empty)?;
+    let mut cib = disk::first_configuration(&mut store, loaded.document, file.as_ref(), disk::EMPTY)?;
+    disk::take_back_disabled_fencing(&mut store, &mut cib, mode == Mode::Cluster)
+        .map_err(StartError::io("can't save the configuration without the fencing-enabled=false of an earlier version"))?;
     Ok(OpenedState {
         lock,
         #[cfg(feature = "corosync")]

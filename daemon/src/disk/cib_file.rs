@@ -14,26 +14,10 @@ use crate::digest::sha256;
 /// The file in the store with the digest of the text that was read last.
 const LAST_READ: &str = "taken";
 
-/// The first configuration of a cluster without a configuration file.
+/// The first configuration of a daemon without a configuration file.
 pub const EMPTY: &str = r#"<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="0" num_updates="0">
   <configuration>
     <crm_config/>
-    <nodes/>
-    <resources/>
-    <constraints/>
-  </configuration>
-</cib>
-"#;
-
-/// The same for a standalone machine. Nobody could fence it, and with fencing enabled nothing would start without a fence
-/// device.
-pub const EMPTY_STANDALONE: &str = r#"<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="0" num_updates="0">
-  <configuration>
-    <crm_config>
-      <cluster_property_set id="cib-bootstrap-options">
-        <nvpair id="cib-bootstrap-options-fencing-enabled" name="fencing-enabled" value="false"/>
-      </cluster_property_set>
-    </crm_config>
     <nodes/>
     <resources/>
     <constraints/>
@@ -196,7 +180,7 @@ mod tests {
             fs::write(&path, pengine_host::files::pack_bzip2(text).unwrap()).unwrap();
             let (mut store, loaded) = Store::open(folder.path(), 10).unwrap();
             let file = CibFile::new(path.clone(), &store);
-            let cib = first_configuration(&mut store, loaded.document, Some(&file), EMPTY_STANDALONE).unwrap();
+            let cib = first_configuration(&mut store, loaded.document, Some(&file), EMPTY).unwrap();
             assert_eq!(epoch(&cib).as_deref(), Some("1"), "with a file of {text}");
             assert_eq!(file.has_changed(&file.read().unwrap()), is_news);
         }

@@ -20,6 +20,7 @@ mod released_state;
 mod runtime_file;
 mod runtime_writer;
 pub(crate) mod shared_inputs;
+mod standalone_fencing;
 mod store;
 mod term_record;
 mod writer_end;
@@ -37,7 +38,7 @@ pub(crate) use action_log::ActionLogWriter;
 #[doc(hidden)]
 pub use action_log::append_to_action_log;
 pub use archive::Archive;
-pub use cib_file::{CibFile, ConfigurationError, EMPTY, EMPTY_STANDALONE, first_configuration};
+pub use cib_file::{CibFile, ConfigurationError, EMPTY, first_configuration};
 pub(crate) use destroyed::set_aside;
 pub(crate) use evidence::EvidenceStore;
 pub(crate) use generations::saved_configurations;
@@ -48,6 +49,7 @@ pub(crate) use pacemaker_file::PacemakerFile;
 pub use previous_mode::PreviousMode;
 pub use runtime_file::{RUNTIME_FOLDER, RuntimeFile};
 pub(crate) use runtime_writer::{RuntimeChange, RuntimeWriter};
+pub(crate) use standalone_fencing::take_back_disabled_fencing;
 pub use store::{Loaded, Skipped, Store, StoreError};
 pub use term_record::TermRecord;
 

@@ -47,6 +47,9 @@ fn the_first_service_of_an_empty_configuration_starts() {
     let reply = daemon.client().ask(&Request::Change { change, dry_run: false }).unwrap();
     assert!(matches!(reply, Reply::Changed { .. }), "{reply:?}");
     daemon.status_with_running(&["first"]);
-    assert!(home.log().contains("fencing-enabled=false"), "{}", home.log());
+    for file in fs::read_dir(home.state().join("configuration")).unwrap() {
+        let saved = fs::read_to_string(file.unwrap().path()).unwrap_or_default();
+        assert!(!saved.contains("fencing-enabled"), "STON-49: only a person switches fencing off: {saved}");
+    }
     assert!(daemon.terminate().success());
 }

@@ -79,6 +79,7 @@ pub use change::records::FAILED_ALERT;
 pub use command::{Command, Digests, ReportSource, Work, WorkerReport};
 pub use configurator::SaveDemand;
 pub use configurator::guard::Checks;
+pub use configurator::own_settings::has_no_use_for_fencing;
 pub use corosync::{CorosyncState, HEARTBEAT_MS};
 pub(crate) use document::configuration_text;
 pub use document::{DAEMON, Document, Draft, Primitives, base_name, section};

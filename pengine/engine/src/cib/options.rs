@@ -83,6 +83,9 @@ pub struct Options {
 }
 
 impl Options {
+    /// The option and the value with which a standalone daemon says that fencing is off unless somebody sets it.
+    pub const STANDALONE: (&str, &str) = ("cluster-infrastructure", "standalone");
+
     /// Returns the text of an option.
     #[must_use]
     pub fn text(&self, name: &str) -> &str {
@@ -127,6 +130,13 @@ fn configured_texts(cib: &Cib, input: &RuleInput<'_>, change: &mut NextChange) -
     texts
 }
 
+/// Whether the document is of a machine that a standalone daemon manages, and that has nobody to fence (STON-49). The mark stays in a
+/// copy of the configuration, so it stops counting as soon as there is a second node.
+fn is_standalone(cib: &Cib, texts: &NameValues) -> bool {
+    let (name, value) = Options::STANDALONE;
+    texts.get(name) == Some(value) && cib.section("nodes").is_none_or(|nodes| nodes.children_named("node").count() <= 1)
+}
+
 /// Completes the options (CIB-89). A value under an old name moves to the new one, and a missing or invalid value becomes the default.
 fn complete(texts: &mut NameValues) {
     for option in SCHEDULER_OPTIONS {
@@ -151,6 +161,9 @@ impl Options {
     pub fn read(cib: &Cib, input: &RuleInput<'_>, has_quorum: bool, change: &mut NextChange) -> Self {
         let mut texts = configured_texts(cib, input, change);
         let cluster_name = texts.get("cluster-name").map(str::to_owned);
+        if is_standalone(cib, &texts) && !texts.contains_key("fencing-enabled") && !texts.contains_key("stonith-enabled") {
+            texts.insert(SmolStr::new_static("fencing-enabled"), SmolStr::new_static("false"));
+        }
         complete(&mut texts);
 
         let text = |name: &str| texts.get(name).unwrap_or_default();

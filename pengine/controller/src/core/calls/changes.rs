@@ -24,7 +24,7 @@ use crate::core::members::restarts::clean_or_postpone;
 use crate::core::members::restarts::end_waits;
 use crate::core::storable::transient_value;
 use crate::core::tickets::{takes_ticket_away, ticket_change};
-use crate::core::{Call, Caller, ClusterOption, Core, StateChange};
+use crate::core::{Call, Caller, Core, StateChange};
 use crate::rejection::Rejection;
 use crate::verdict::TERMINATE;
 
@@ -175,7 +175,7 @@ fn are_managed(context: &Context, resource: &str, primitives: &[String]) -> Resu
 
 /// Fails if no node can be fenced.
 fn may_fence(context: &Context) -> Result<(), Rejection> {
-    if context.document.is_off(ClusterOption::FencingEnabled) {
+    if !Snapshot::read(context.document.cib(), &context.engine_settings()).is_fencing_enabled() {
         Err(Rejection::FencingDisabled)
     } else if !context.members.online().quorum {
         Err(Rejection::FencingWithoutQuorum)

@@ -4,7 +4,7 @@
 pub(super) mod guard;
 mod held_changes;
 mod monitor_settings;
-mod own_settings;
+pub(super) mod own_settings;
 pub(super) mod removal;
 mod replaced_agents;
 mod restoration;

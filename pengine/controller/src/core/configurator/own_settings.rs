@@ -1,13 +1,15 @@
 //! What the coordinator itself writes into the configuration, beside the nodes.
 
 use pengine::Cib;
-use pengine::cib::is_true;
+use pengine::cib::{ConfiguredResource, ElementRef, Options, is_true};
+use pengine::fencing::watchdog_timeout_ms;
+use pengine::record::configured_remotes;
 
 use crate::core::calls::agents::permanent_attribute;
 use crate::core::change::{Editor, set_option, set_permanent_attribute};
 use crate::core::context::Context;
 use crate::core::option::OptionValues;
-use crate::core::{Document, StartState};
+use crate::core::{ClusterOption, Document, StartState};
 use crate::rejection::Rejection;
 
 /// The version of Pacemaker whose decisions the daemon takes, and its own. Agents compare the first numbers.
@@ -28,8 +30,33 @@ impl StartState {
     }
 }
 
+/// Whether a standalone machine with this configuration has nothing to fence with, and no remote node that could be lost (STON-49).
+#[must_use]
+pub fn has_no_use_for_fencing(cib: &Cib) -> bool {
+    let mut resources = cib.resources().into_iter().flat_map(ElementRef::descendants);
+    !resources.any(|at| ConfiguredResource::of(at).is_fence_device())
+        && watchdog_timeout_ms(cib, 0).is_none()
+        && configured_remotes(cib.root()).iter().all(|remote| remote.is_guest)
+}
+
+/// Lets a standalone machine go without fencing. The option itself would switch off the fencing of a cluster that the machine joins
+/// later, whereas each cluster replaces this mark.
+fn write_standalone_mark(context: &Context, cib: &mut Cib) {
+    let (name, value) = Options::STANDALONE;
+    let present = OptionValues::read(cib, context.now.epoch_s);
+    let (is_marked, is_useless) = (present.named(name) == Some(value), has_no_use_for_fencing(cib));
+    if is_marked && !is_useless {
+        set_option(&mut Editor::new(cib), name, None, None);
+    } else if !is_marked && is_useless && present.get(ClusterOption::FencingEnabled).is_none() {
+        set_option(&mut Editor::new(cib), name, Some(value), None);
+    }
+}
+
 /// Sets the options that describe the cluster (NODE-39, STON-10).
 pub(super) fn write_own_options(context: &Context, cib: &mut Cib) {
+    if !context.settings.has_cluster {
+        return write_standalone_mark(context, cib);
+    }
     let Some(corosync) = context.members.corosync() else { return };
     let present = OptionValues::read(cib, context.now.epoch_s);
     let name = corosync.cluster_name.as_deref().filter(|_| present.named("cluster-name").is_none());
