@@ -120,6 +120,10 @@ fn only_a_difference_in_delays_keeps_nodes_from_fencing_each_other() {
     assert!(!is_mutual("pcmk_delay_base", "alice:0s;bob:5s"));
     assert!(!is_mutual("pcmk_delay_max", "5s"));
     assert!(!is_mutual("delay", "5"));
+    let own = r#"<crm_config><cluster_property_set id="own"><nvpair id="v" name="dc-version" value="3.0.2-pengined-0.1.4"/>
+                 </cluster_property_set>"#;
+    let of_pengined = text.replace("<crm_config/>", "<crm_config></crm_config>").replace("<crm_config>", own);
+    assert_eq!(check(&of_pengined, 0).unwrap().findings, [], "pengined adds a delay");
     let half = messages_about("primitive off stonith:fence_x meta target-role=Stopped\nfencing_topology n2: f,off");
     assert!(
         half.contains("no device can fence n2; the device 'off' can't be used: it is disabled") && !half.contains("each other"),

@@ -408,3 +408,16 @@ fn a_user_with_sudo_has_the_rights() {
     let (status, text) = machines.run(&["start", "--dry-run"]);
     assert!(status == Some(0) && text.contains("Would start the cluster on alice, bob"), "{text}");
 }
+
+#[test]
+fn init_keeps_the_consensus_of_corosync_unless_asked() {
+    let pair = ["alice=192.0.2.1", "bob=192.0.2.2"];
+    for (option, is_short) in [(&[][..], false), (&["--short-consensus"], true)] {
+        let machines = Machines::new();
+        let (status, output) = machines.run(&[&["init"], option, &pair].concat());
+        assert_eq!(status, Some(0), "{output}");
+        assert_eq!(configuration(&machines.folder("alice")).contains("consensus"), is_short);
+    }
+    let (status, output) = Machines::new().run(&["init", "--short-consensus", pair[0], pair[1], "carol=192.0.2.3"]);
+    assert!(status == Some(64) && output.contains("only for two nodes"), "{output}");
+}

@@ -102,8 +102,8 @@ fn the_side_of_a_split_that_fences_first_goes_on() {
         "cluster db.crm; isolate alice; expect fenced alice before promote db; expect db not on alice",
         "cluster web.crm; fail fencing alice; fail fencing bob; isolate alice; expect web on alice",
         "cluster db.crm; isolate bob carol; expect fenced alice; expect mail on carol",
-        "cluster web.crm; isolate alice; expect web stopped; expect alice offline; expect bob offline",
-        "cluster web.crm; configure set fence-alice.pcmk_delay_base 10s; isolate alice; expect fenced bob; expect web on alice",
+        "cluster web.crm; isolate alice; expect fenced bob; expect web on alice",
+        "cluster web.crm; configure set fence-bob.pcmk_delay_base 10s; isolate alice; expect fenced alice; expect web on bob",
     ]);
 }
 

@@ -139,7 +139,7 @@ def quorum_options(drill: Drill) -> str:
 
 
 def with_quick_links(conf: str) -> str:
-    """Test each link as often as `pengine cluster init` does beside a short consensus."""
+    """Test each link as often as `pengine cluster init --short-consensus` does."""
     pings = "\n        knet_ping_interval: 200\n        knet_ping_timeout: 1500"
     if "interface {" in conf:
         return re.sub(r"ringnumber: \d+", rf"\g<0>{pings}", conf)

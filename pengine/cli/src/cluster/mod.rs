@@ -100,6 +100,9 @@ enum ClusterCommand {
         /// Replace the configuration even if this machine is already in a cluster
         #[arg(long)]
         force: bool,
+        /// For two nodes: notice a lost node 3 seconds sooner, but fence a node after a network outage of only 2 seconds
+        #[arg(long)]
+        short_consensus: bool,
         /// The nodes; add addresses, one for each link, if the names can't be resolved
         #[arg(required = true, value_name = "NODE[=ADDRESS[,ADDRESS...]]")]
         nodes: Vec<Node>,
@@ -156,7 +159,7 @@ impl ClusterArgs {
     /// Runs the command. Returns the exit status.
     pub(super) fn run(&self, socket: &SocketArg) -> Result<u8, CommandError> {
         match &self.command {
-            ClusterCommand::Init { name, force, nodes } => self.init(name, nodes, *force),
+            ClusterCommand::Init { name, force, short_consensus, nodes } => self.init(name, nodes, *force, *short_consensus),
             ClusterCommand::Join { member, address, force } => self.join(member, address, *force),
             ClusterCommand::Remove { node } => self.remove(node, socket),
             ClusterCommand::AddRemote(args) => self.with_members(|members| args.run(members, socket, self.dry_run)),
@@ -210,14 +213,20 @@ impl ClusterArgs {
         })
     }
 
-    fn init(&self, name: &str, nodes: &[Node], is_forced: bool) -> Result<(), CommandError> {
+    fn init(&self, name: &str, nodes: &[Node], is_forced: bool, has_short_consensus: bool) -> Result<(), CommandError> {
         node::check(nodes).map_err(usage)?;
+        if has_short_consensus && nodes.len() != 2 {
+            let problem =
+                "--short-consensus is only for two nodes: with more, healthy nodes could drop out when another one fails";
+            return Err(CommandError::new(status::USAGE, problem));
+        }
         self.own_node(nodes)?;
         let folder = self.folder(None);
         if !is_forced && folder.current_configuration()?.is_some_and(|text| is_in_use(&text)) {
             return Err(self.already_in_cluster());
         }
-        let configuration = Section::new(name, nodes).with_consensus_of_pair().to_string();
+        let usual = Section::new(name, nodes);
+        let configuration = if has_short_consensus { usual.with_consensus_of_pair() } else { usual }.to_string();
         let files = Files { configuration, key: files::new_key()? };
         self.install(&files, &[folder])?;
         let option = if self.directory == Path::new(DIRECTORY) {
@@ -316,17 +325,17 @@ impl ClusterArgs {
                 format_args!("this machine is {name}, and a node can't remove itself; run the command on another node"),
             ));
         }
-        node_removal::show_losses(socket, name)?;
         configuration.remove_node(listed);
+        if configuration.has_quorum_flag("two_node") {
+            node_removal::refuse_pair_with_only_watchdogs(socket, name)?;
+        }
+        node_removal::show_losses(socket, name)?;
         let nodes = configuration.nodes();
         let mut folders = vec![self.folder(None)];
         folders.extend(self.others(&nodes, own));
         self.install(&Files { configuration: configuration.to_string(), ..files }, &folders)?;
         if configuration.has_quorum_flag("two_node") {
-            print_line(
-                "Two nodes remain, so corosync.conf gets two_node. Watchdog fencing doesn't work with that setting: if the cluster \
-                 relies on it, add a fence device, or replace two_node by a quorum device",
-            )?;
+            print_line("Two nodes remain, so corosync.conf gets two_node")?;
         }
         if self.dry_run {
             return print_line(&format!("Would reload the configuration of corosync, and remove {name} from the CIB"));

@@ -8,7 +8,7 @@ use self::node::{MAX_LINKS, Node};
 
 /// Corosync's default `token`, in milliseconds.
 const TOKEN_MS: u64 = 3000;
-/// The `consensus` of a new cluster of two nodes, in milliseconds. Corosync's manual calls anything above `join` (50 ms) safe for them.
+/// The short `consensus` for a cluster of two nodes, in milliseconds. Corosync's manual calls anything above `join` (50 ms) safe for them.
 const PAIR_CONSENSUS_MS: u64 = 500;
 /// How often such a cluster tests its links, in milliseconds. With knet's default, a link that was down for a second comes back only
 /// after the short consensus has ended.

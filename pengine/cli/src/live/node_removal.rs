@@ -1,13 +1,14 @@
 //! What `pengine cluster remove` asks of the running cluster.
 
-use pengine::Cib;
 use pengine::cib::EditableCib;
 use pengine::cib::edit::remove_mentions_of_nodes;
 use pengine::crm_language::remove;
+use pengine::fencing::FenceSetup;
+use pengine::{Cib, Settings};
 use pengine_control::exit_status;
 
 use super::super::socket::SocketArg;
-use super::super::{CommandError, status};
+use super::super::{CommandError, real_now, status};
 use super::{CommonArgs, Daemon, OutputFormat};
 
 pub(super) fn daemon_at(socket: &SocketArg) -> Daemon {
@@ -33,6 +34,22 @@ pub(crate) fn refuse_running_node(socket: &SocketArg, name: &str) -> Result<(), 
         _ => return Ok(()),
     };
     Err(CommandError::new(exit_status::FAILED, format_args!("nothing was changed: {problem}")))
+}
+
+/// Fails if the two nodes that remain without this one need their watchdogs, which `two_node` makes useless (STON-12).
+pub(crate) fn refuse_pair_with_only_watchdogs(socket: &SocketArg, name: &str) -> Result<(), CommandError> {
+    let cib = Cib::parse(daemon_at(socket).cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+    let setup = FenceSetup::read(&cib, &Settings { now: real_now(), ..Settings::default() });
+    let nodes = setup.needing_watchdogs_without(name);
+    if nodes.is_empty() {
+        return Ok(());
+    }
+    let problem = format_args!(
+        "nothing was changed: without {name}, only a watchdog could fence {}, and watchdog fencing doesn't work with two nodes. \
+         Nothing would fail over any more. First add a fence device for each remaining node, or a quorum device",
+        nodes.join(" and ")
+    );
+    Err(CommandError::new(exit_status::FAILED, problem))
 }
 
 /// The id and the name of each node of the running cluster.

@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 TOKEN = 3  # corosync's token, in seconds
-PAIR_CONSENSUS_MS = 500  # what `pengine cluster init` gives a cluster of two
+PAIR_CONSENSUS_MS = 500  # what `pengine cluster init --short-consensus` gives a cluster of two
 TIMEOUT = 15  # of each action of an agent
 HEAD_START = 5  # in a cluster of two, the fencing of n1 waits so long
 FIERCE = 1000  # seeds from here on have 15 to 24 events in close groups

@@ -45,8 +45,8 @@ pub(super) fn downtime(setup: &Setup, cib: &Cib) -> Option<String> {
     let (token_ms, consensus_ms) = corosync_times(setup)?;
     let seconds = |ms: u64| format!("{}.{} s", (ms + 50) / 1000, (ms + 50) % 1000 / 100);
     let advice = if member_count(cib) == 2 && consensus_ms >= token_ms {
-        " With two nodes, 'consensus: 500' in the totem section of corosync.conf shortens this downtime, but the \
-         cluster then becomes more sensitive to brief network outages."
+        " With two nodes, 'consensus: 500' in the totem section of corosync.conf shortens this downtime, but a \
+         network outage of 2 seconds then gets a node fenced."
     } else {
         ""
     };

@@ -11,6 +11,7 @@ pub(super) mod loops;
 mod members;
 pub(super) mod permission;
 mod procedure;
+mod race;
 mod record;
 pub(super) mod requests;
 pub(super) mod reset_times;
@@ -239,10 +240,13 @@ impl Fencer {
         }
         let record = self.new_record(context, target, action, client, origin);
         context.publish(Happening::Began { key: record.key(), node: context.settings.node.clone() });
+        let setup = fence_setup(context);
         if record.unfences() {
             options.delay_ms = 0;
+        } else if options.delay_ms == 0 && !options.skips_device_delays {
+            // Requests wait, too: after a split, DLM asks for fencing on both sides, and often before the scheduler does.
+            options.delay_ms = race::delay_ms(context, &setup, target);
         }
-        let setup = fence_setup(context);
         let has_last_resort = setup.falls_back_on_watchdog(target) && !record.unfences();
         Fencing { has_last_resort, ..Fencing::new(record, options, attempt::plan(&setup, target, action)) }
     }

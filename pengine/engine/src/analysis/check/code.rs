@@ -154,7 +154,8 @@ codes! {
      other nodes restart. Set interleave=true for the clone that starts later, unless it really needs all instances of the other one.";
     /// Two nodes can fence each other at the same moment.
     MutualFencing, "mutual-fencing", Warning,
-    "The cluster has two nodes, and nothing delays the fencing of one of them. If the network between them fails, each node fences \
+    "The cluster has two nodes, and nothing delays the fencing of one of them. pengined then adds a delay by itself. \
+     Under Pacemaker, if the network between them fails, each node fences \
      the other one at the same moment, and both go down. Give one of the fence devices a delay, for example pcmk_delay_base=5s. \
      The node that this device fences then survives the fence race. If one device fences both nodes, give each node its own \
      delay: pcmk_delay_base=n1:5s;n2:0s. Or set the cluster option priority-fencing-delay, and give the important resources a \

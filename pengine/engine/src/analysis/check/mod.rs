@@ -172,7 +172,7 @@ fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollec
     let setup = FenceSetup::of(&mut run);
     fencing::check(&mut collector, &run.cluster, &setup);
     fencing::check_watchdog(&mut collector, cib, &run.cluster);
-    fence_delays::check(&mut collector, &run.cluster, &setup);
+    fence_delays::check(&mut collector, cib, &run.cluster, &setup);
     schema::check(&mut collector);
     collector
 }

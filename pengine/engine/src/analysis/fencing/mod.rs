@@ -5,6 +5,7 @@
 mod bans;
 mod device;
 mod levels;
+mod race;
 mod targets;
 mod watchdog;
 
@@ -27,6 +28,7 @@ use device::Device;
 pub(crate) use levels::Levels;
 #[cfg(feature = "check")]
 pub(crate) use levels::level_devices;
+pub use race::{RACE_DELAY_MS, Race};
 pub use targets::{Delay, DeviceUse};
 #[cfg(feature = "check")]
 pub(crate) use targets::{by_node, listed_nodes};
@@ -49,6 +51,7 @@ pub struct FenceSetup {
     has_watchdogs: bool,
     has_watchdog_timeout: bool,
     ignores_quorum: bool,
+    has_priority_winner: bool,
     /// What the coordinator has recorded, by the names of nodes in lower case.
     watchdog_obstacles: BTreeMap<String, WatchdogObstacle>,
 }
@@ -107,6 +110,7 @@ impl FenceSetup {
             is_enabled: options.fencing_enabled,
             has_watchdogs: options.have_watchdog,
             has_watchdog_timeout: watchdog::timeout_ms(options).is_some(),
+            has_priority_winner: race::has_priority_winner(&run.cluster),
             ignores_quorum: options.no_quorum_policy == NoQuorumPolicy::Ignore,
         }
     }
@@ -277,9 +281,29 @@ impl FenceSetup {
     #[must_use]
     pub fn can_be_fenced_by(&self, target: &str, callers: &[&str]) -> bool {
         let resets = self.has_watchdog_timeout && self.watchdog_obstacle(target).is_none() && self.watchdog_covers(target);
+        self.has_way(target, callers, resets)
+    }
+
+    /// The same, where `resets` says whether the target's watchdog is of use.
+    fn has_way(&self, target: &str, callers: &[&str], resets: bool) -> bool {
         let works = |id: &String| if self.is_watchdog(id) { resets } else { self.can_be_called_by(id, target, callers) };
         let is_enough = |way: &Vec<String>| way.iter().all(works) && !way.iter().all(|id| self.needs_another(id));
         self.ways(target).iter().any(is_enough) || resets && self.falls_back_on_watchdog(target)
+    }
+
+    /// The cluster nodes that only their watchdogs could fence if one node were removed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn needing_watchdogs_without(&self, removed: &str) -> Vec<&str> {
+        let remaining = self.others(removed);
+        let mut nodes = Vec::new();
+        for &target in remaining.iter().filter(|target| self.is_enabled && self.relies_on_watchdog(target)) {
+            let callers: Vec<&str> = remaining.iter().copied().filter(|&node| node != target).collect();
+            if !self.has_way(target, &callers, false) {
+                nodes.push(target);
+            }
+        }
+        nodes
     }
 
     /// Whether a device does nothing to a node that hangs or has lost power, such as one that waits for a crash dump.

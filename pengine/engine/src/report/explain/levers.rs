@@ -37,6 +37,11 @@ impl Lever {
                 let delays = Vec::from_iter(delays.iter().map(|delay| setting_text(Some(delay)))).join(",");
                 format!("The configuration can delay the fencing of {node}{delays}.")
             }
+            Self::AwaitsRace { node } => format!(
+                "Unless there is a quorum device, the cluster waits {} seconds before it fences {node}, so that the two nodes don't \
+                 fence each other after a network split. To choose the delay and the survivor yourself, set pcmk_delay_base.",
+                crate::analysis::fencing::RACE_DELAY_MS / 1000
+            ),
             Self::AwaitsJoin { node, limit } => format!(
                 "The cluster waits for the cluster manager on {node}. It fences the node only if node-pending-timeout is above 0, and \
                  has passed{}.",

@@ -3,6 +3,7 @@
 
 mod devices;
 mod members;
+mod races;
 mod requests;
 mod watchdogs;
 

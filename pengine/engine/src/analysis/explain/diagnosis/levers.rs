@@ -22,6 +22,8 @@ pub(crate) enum Lever {
     AwaitsOperation { resource: String, node: String, operation: String, is_unrelated: bool },
     /// The plan waits for a fencing that these settings delay.
     AwaitsFencing { node: String, delays: Vec<SettingNote> },
+    /// The plan waits for the fencing of the node that would win a fence race.
+    AwaitsRace { node: String },
     /// The cluster waits for the cluster manager of a member.
     AwaitsJoin { node: String, limit: SettingNote },
     /// A resource waits for the return of its node.
@@ -159,6 +161,11 @@ impl ExplainContext<'_, '_> {
     fn delayed_fencing(&self, node: &str) -> Option<Lever> {
         self.fencing_of(self.node(node).ok()?)?;
         let setup = self.fence_setup();
+        let is_lost = !self.run[self.node(node).ok()?].online;
+        if is_lost && Policy::of(self.run.cib) == Policy::Careful && setup.race_of_pair().is_some_and(|race| race.winner == node)
+        {
+            return Some(Lever::AwaitsRace { node: node.to_owned() });
+        }
         let mut delays = vec![self.option("priority-fencing-delay")];
         delays.extend(setup.has_only_watchdog(node).then(|| self.option("fencing-watchdog-timeout")));
         for id in setup.ways(node).first().into_iter().flatten() {
