@@ -20,8 +20,8 @@ program there; 'pengined link-tools --help' tells more.";
 ///
 /// The daemon joins the cluster of corosync. With --standalone it manages only this machine. Without --cib it starts with an
 /// empty configuration, which `pengine cib replace` fills. It runs in the foreground. At SIGTERM or SIGINT it stops its
-/// services and ends; a second signal ends it at once. At SIGHUP it reads the file of --cib again, and opens the file of
-/// --log-file again.
+/// services and ends; a second signal ends it at once. At SIGHUP it opens the file of --log-file again, and applies a
+/// changed file of --cib, unless that would remove something or undo another change.
 #[derive(Debug, Clone, PartialEq, Eq, Parser)]
 #[command(name = "pengined", version, next_line_help = false, after_help = LINK_TOOLS)]
 pub struct Cli {
@@ -33,7 +33,7 @@ pub struct Cli {
     #[arg(long, value_name = "NAME", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     node: Option<String>,
 
-    /// The configuration for the first start; .bz2, .gz and .xz files work, too
+    /// The configuration for the first start, and for a reload by SIGHUP; .bz2, .gz and .xz files work, too
     #[arg(long, value_name = "FILE")]
     cib: Option<PathBuf>,
 

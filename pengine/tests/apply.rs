@@ -55,7 +55,7 @@ fn a_move_goes_with_its_resource_and_an_empty_file_removes_nothing() {
     let cluster = Cluster::running(FILE);
     cluster.text("resource move mail b --wait");
     expect(&cluster, &apply(&cluster, "# nothing\n"), 65, "git.crm");
-    cluster.text(&format!("{} --wait", apply(&cluster, &FILE.replace("primitive mail ocf:heartbeat:Dummy\n", ""))));
+    cluster.text(&format!("{} --wait --yes", apply(&cluster, &FILE.replace("primitive mail ocf:heartbeat:Dummy\n", ""))));
     assert!(!cluster.text("configure show").contains("mail"));
 }
 
@@ -65,4 +65,16 @@ fn nothing_is_ignored_or_ended_in_silence() {
     expect(&cluster, &apply(&cluster, &FILE.replace("rack=1", "rack=1 db-tier=gold")), 0, "keeps its own values of db-tier");
     cluster.text("resource ban dbs c --wait");
     expect(&cluster, &apply(&cluster, &FILE.replace("dbs", "databases")), 1, "the members of dbs");
+}
+
+#[test]
+fn without_a_terminal_a_removal_needs_yes() {
+    let cluster = Cluster::running(&format!("{FILE}order web-then-mail Mandatory: web mail\n"));
+    let before = cluster.text("configure show");
+    for (text, removed) in [("node a\nproperty fencing-enabled=false\n", "web, mail"), (FILE, "web-then-mail")] {
+        for format in ["text", "json"] {
+            expect(&cluster, &format!("{} --output-as {format}", apply(&cluster, text)), 64, removed);
+        }
+    }
+    assert_eq!(cluster.text("configure show"), before);
 }

@@ -24,6 +24,7 @@ mod files;
 mod history;
 mod history_causes;
 mod history_reports;
+mod holds;
 mod input_files;
 mod installed_agents;
 mod interactive;

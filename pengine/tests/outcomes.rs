@@ -63,7 +63,10 @@ fn a_failed_audit_names_a_command() {
 #[test]
 fn no_override_begins_or_ends_in_silence() {
     let cluster = Cluster::running(SHOP);
-    let load = format!("configure load replace {}", cluster.directory.path().join("cluster.crm").display());
+    let file = cluster.directory.path().join("released.crm");
+    let released = "node oak attributes standby=off\nproperty maintenance-mode=false\nrsc_defaults maintenance=false\n";
+    std::fs::write(&file, released).unwrap();
+    let load = format!("configure load update {}", file.display());
     expect(&cluster, "node standby oak --wait", 0, "oak is now in standby");
     expect(&cluster, &format!("{load} --dry-run"), 0, "This would end the standby of oak");
     expect(&cluster, "property maintenance-mode=true", 0, "The cluster is now in maintenance");

@@ -76,7 +76,10 @@ impl Command {
             Self::Define(text) => load(cib, text, &options(LoadMode::Add)).is_ok(),
             Self::Load(text, _) => {
                 let live = cib.clone();
-                load(cib, text, &options(LoadMode::Update)).map(|_| pengine::AgentRecords::keep(&live, cib)).is_ok()
+                let is_loaded = load(cib, text, &options(LoadMode::Update)).is_ok();
+                pengine::AgentRecords::keep(&live, cib);
+                pengine::KeptHolds::keep(&live, cib);
+                is_loaded
             }
             Self::Delete(ids) => remove(cib, ids).is_ok(),
         }

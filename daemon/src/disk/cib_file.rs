@@ -9,10 +9,9 @@ use pengine_host::files::ReadError;
 
 use super::folder::{self, Durability};
 use super::store::Store;
-use crate::digest::sha256;
 
-/// The file in the store with the digest of the text that was read last.
-const LAST_READ: &str = "taken";
+/// The file in the store with the text that was read last.
+const LAST_READ: &str = "last-read";
 
 /// The first configuration of a daemon without a configuration file.
 pub const EMPTY: &str = r#"<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="0" num_updates="0">
@@ -108,11 +107,14 @@ impl CibFile {
         }
     }
 
-    /// Whether the file has another text than the one that was read last. If not, changes that were made since in other ways
-    /// must stay: the administrator may only want to reopen the logs.
-    #[must_use]
-    pub fn has_changed(&self, text: &str) -> bool {
-        fs::read_to_string(self.folder.join(LAST_READ)).ok().is_none_or(|taken| taken != sha256(text.as_bytes()))
+    /// The text that was read last.
+    ///
+    /// # Errors
+    ///
+    /// [`ConfigurationError::Unreadable`].
+    pub fn last_read(&self) -> Result<String, ConfigurationError> {
+        let file = self.folder.join(LAST_READ);
+        fs::read_to_string(&file).map_err(|error| ConfigurationError::Unreadable { file, source: error.into() })
     }
 
     fn was_ever_read(&self) -> bool {
@@ -123,9 +125,9 @@ impl CibFile {
     ///
     /// # Errors
     ///
-    /// The system's error. The text will count as new again.
+    /// The system's error.
     pub fn remember(&self, text: &str) -> io::Result<()> {
-        folder::write(&self.folder, LAST_READ, &[sha256(text.as_bytes()).as_bytes()], Durability::Visible)?;
+        folder::write(&self.folder, LAST_READ, &[text.as_bytes()], Durability::Visible)?;
         Ok(())
     }
 }
@@ -182,7 +184,7 @@ mod tests {
             let file = CibFile::new(path.clone(), &store);
             let cib = first_configuration(&mut store, loaded.document, Some(&file), EMPTY).unwrap();
             assert_eq!(epoch(&cib).as_deref(), Some("1"), "with a file of {text}");
-            assert_eq!(file.has_changed(&file.read().unwrap()), is_news);
+            assert_eq!(file.last_read().unwrap() != file.read().unwrap(), is_news);
         }
     }
 

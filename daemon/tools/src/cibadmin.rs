@@ -43,7 +43,7 @@ pub(super) struct Cibadmin {
     /// Remove the element with this name and these attributes, or the first one that --xpath selects
     #[arg(short = 'D', long, group = "task")]
     delete: bool,
-    /// Remove all elements that --xpath selects
+    /// Remove all elements that --xpath selects; needs --force
     #[arg(short = 'd', long, group = "task", requires = "xpath")]
     delete_all: bool,
 
@@ -95,7 +95,7 @@ pub(super) struct Cibadmin {
     /// Without effect: all nodes have the same CIB
     #[arg(short = 'N', long, value_name = "NODE", hide = true)]
     node: Option<String>,
-    /// Make the change although it gives the configuration errors
+    /// Make the change although it gives the configuration errors, or there is no quorum; without quorum it can be lost
     #[arg(short = 'f', long)]
     force: bool,
     /// Without effect: the tool waits until the daemon answers or the connection breaks
@@ -110,6 +110,7 @@ impl Tool for Cibadmin {
         session.act_for(self.user.as_deref());
         if self.force {
             session.force();
+            session.waive_quorum();
         }
         if self.query {
             return self.query(session);
@@ -119,6 +120,9 @@ impl Tool for Cibadmin {
         }
         if (self.upgrade || self.erase) && !self.force {
             return Err(ToolError::new(UNSAFE, "this changes the whole configuration; add --force if you mean that"));
+        }
+        if self.delete_all && !self.force {
+            return Err(ToolError::new(UNSAFE, "this removes every element that matches; add --force if you mean that"));
         }
         if let Some((_, edit)) =
             [(self.upgrade, upgrade as fn(&mut Cib)), (self.bump, bump), (self.erase, erase)].into_iter().find(|at| at.0)
@@ -152,7 +156,7 @@ impl Tool for Cibadmin {
             let edit = WriteBack::find(session, &pcs, top_of(&fragment), |_| ())?;
             return session.change_cib(&|cib| edit.apply(cib)).map(|()| String::new());
         }
-        session.change_cib_relying_on(&self.reliance(&fragment), &|cib| {
+        session.replace_in_cib(self.replacements(&fragment), &self.reliance(&fragment), &|cib| {
             elements_of(&fragment).try_for_each(|element| match () {
                 () if self.create => create(cib, scope, element),
                 () if self.modify => modify(cib, scope, element, self.allow_create),
@@ -166,6 +170,10 @@ impl Tool for Cibadmin {
 }
 
 impl Cibadmin {
+    fn replacements<'f>(&self, fragment: &'f Cib) -> Vec<ElementRef<'f>> {
+        elements_of(fragment).filter(|_| self.replace).collect()
+    }
+
     fn reliance(&self, fragment: &Cib) -> Reliance {
         Reliance::of_all(elements_of(fragment).map(|element| match () {
             () if self.replace => Reliance::of_replacement(element),
@@ -214,7 +222,7 @@ impl Cibadmin {
     /// Adds to, changes or replaces each element that an expression selects.
     fn change_selected(&self, session: &mut Session<'_>, xpath: &str, fragment: &Cib) -> Result<String, ToolError> {
         let element = top_of(fragment);
-        session.change_cib_relying_on(&self.reliance(fragment), &|cib| {
+        session.replace_in_cib(self.replacements(fragment), &self.reliance(fragment), &|cib| {
             let selected = select(cib, xpath)?;
             if selected.is_empty() {
                 return Err(ToolError::no_such("nothing of the CIB is selected"));

@@ -129,7 +129,7 @@ impl CrmShadow {
                 let configuration =
                     section(&copy, "configuration").ok_or_else(|| ToolError::unusable("the copy has no configuration"))?;
                 cluster
-                    .change_cib_relying_on(&Reliance::Everything, &|cib| replace(cib, None, configuration))
+                    .replace_in_cib([copy.root()], &Reliance::Everything, &|cib| replace(cib, None, configuration))
                     .map(|()| String::new())
             }
         }

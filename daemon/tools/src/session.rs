@@ -62,6 +62,8 @@ pub(super) mod status {
     pub(crate) const NOT_ALLOWED: u8 = 4;
     /// The document can't be used.
     pub(crate) const UNUSABLE: u8 = 78;
+    /// The change needs quorum.
+    pub(crate) const NO_QUORUM: u8 = 101;
     /// The change was made from an outdated version.
     pub(crate) const OUTDATED: u8 = 103;
     /// It exists already.
@@ -127,6 +129,9 @@ impl From<Refusal> for ToolError {
 
 impl From<ClientError> for ToolError {
     fn from(error: ClientError) -> Self {
+        if matches!(error, ClientError::Refused(Refusal::NoQuorum)) {
+            return Self::new(status::NO_QUORUM, error);
+        }
         // From these words agents know that it may work later.
         let prefix = if matches!(error, ClientError::Unreachable { .. }) { "not connected: " } else { "" };
         Self::new(error.exit_status(), format_args!("{prefix}{error}"))
@@ -160,9 +165,11 @@ pub(super) struct Session<'e> {
 
 impl<'e> Session<'e> {
     /// Agents change the configuration during a takeover, which may have no quorum (NODE-20), and ban resources to protect data.
+    /// If the tool is not known to work for an agent, the daemon judges whether a change can wait.
     pub(super) fn new(environment: &'e Environment, tool: &str) -> Self {
         let mut options = RequestOptions::default();
         (options.without_quorum, options.lenient, options.program) = (true, true, Some(tool.to_owned()));
+        options.only_urgent = environment.resource.as_deref().is_none_or(str::is_empty);
         Self {
             environment,
             relay: None,
@@ -194,6 +201,11 @@ impl<'e> Session<'e> {
     /// Lets changes pass that give the configuration errors.
     pub(super) fn force(&mut self) {
         self.options.force = true;
+    }
+
+    /// Lets any change pass without quorum.
+    pub(super) fn waive_quorum(&mut self) {
+        self.options.only_urgent = false;
     }
 
     /// Whether changes pass that give the configuration errors.

@@ -17,6 +17,9 @@ pub struct RequestOptions {
     /// Changes the configuration also without quorum. Such a change is lost if other nodes have a newer one when they return.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub without_quorum: bool,
+    /// Limits `without_quorum` to what can't wait: what agents record, and the settings that a last node needs.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub only_urgent: bool,
     /// Accepts what is valid but can't work, such as constraints that leave a resource no node. A ban that protects data may do that.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub lenient: bool,

@@ -1,9 +1,9 @@
-"""A node without quorum takes changes, and gives up a ticket.
+"""A node without quorum takes urgent changes, and gives up a ticket.
 
-Situation: no-quorum-policy is freeze. n1 and n3 lose power. On n2 somebody sets attributes, adds a constraint,
+Situation: no-quorum-policy is freeze. n1 and n3 lose power. On n2 somebody sets attributes, adds DRBD's ban,
 revokes the ticket of web, and at last sets the policy to stop.
 Right result: nobody is fenced, and each change takes effect. db runs and is monitored until the policy changes.
-Rules: NODE-18 (freeze and stop), NODE-20 (changes need no quorum), NODE-21 (nor does a revocation),
+Rules: NODE-18 (freeze and stop), NODE-20 (what needs no quorum), NODE-21 (nor does a revocation),
 ATTR-4 (nor do transient attributes).
 """
 
@@ -20,7 +20,7 @@ primitive db ocf:drill:Trace op monitor interval=5s
 location db-home db 100: n2
 property no-quorum-policy=freeze
 """
-BAN = '<rsc_location id="not-on-n1" rsc="db" node="n1" score="-INFINITY"/>'
+BAN = '<rsc_location id="drbd-fence-by-handler-db" rsc="db" node="n1" score="-INFINITY"/>'
 
 
 def steps(c):
@@ -39,7 +39,7 @@ def steps(c):
     c.run("n2", "attrd_updater --name position --update 42")
     c.wait(lambda: c.visible("n2", "position") == "42", "the transient attribute is not set")
     c.run("n2", f"cibadmin --create --scope constraints --xml-text '{BAN}'")
-    c.expect(c.cib("n2").find(".//rsc_location[@id='not-on-n1']") is not None, "the constraint is missing")
+    c.expect(c.cib("n2").find(".//rsc_location[@node='n1']") is not None, "the constraint is missing")
     c.expect(c.where("web") == ["n2"], "web is stopped under the policy freeze")
     c.run("n2", "crm_ticket --ticket site-a --revoke --force")
     c.wait_running("web")

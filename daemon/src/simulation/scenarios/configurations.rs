@@ -1,6 +1,7 @@
 //! Which changes of the configuration last (NODE-20, NODE-26).
 
 use pengine_control::{Change, CibChange, NodeChange, Refusal, Reply, Request};
+use pengine_controller::compat::RequestDetails;
 use pengine_controller::completion::Expectation;
 
 use super::{POWER, mark};
@@ -119,6 +120,52 @@ fn one_node_of_two_that_cannot_fence_the_other_takes_only_repairs_of_fencing() {
     let mut world = split_pair(Fault::Exits(1));
     assert!(matches!(world.try_change(2, mark(1)), Reply::Refused(refusal) if refusal.to_string().contains("not fenced yet")));
     world.change(2, replacement(&format!("{} ip=192.0.2.9", POWER.trim())));
+}
+
+/// Sends a change as Pacemaker's tools do.
+fn by_tool(world: &mut World, node: u32, change: Change) -> Reply {
+    let details = RequestDetails { needs_no_quorum: true, only_urgent: true, ..RequestDetails::default() };
+    let request = world.request_with(node, Request::Change { change, dry_run: false }, details);
+    world.wait_for_reply(node, request)
+}
+
+#[test]
+fn without_quorum_tools_change_only_what_agents_and_a_last_node_need() {
+    let mut world = Site::of(3).running(UNFENCED);
+    world.cut(&[2]);
+    world.run_for(20_000);
+    let with = |more: &str| replacement(&format!("{UNFENCED}{more}"));
+    for change in [
+        standby(),
+        with(" maintenance-mode=true"),
+        with(" startup-fencing=false batch-limit=1"),
+        with("\nlocation cli-ban-web-on-n1 web -inf: n1"),
+        with("\nprimitive mail Dummy"),
+        replacement(&UNFENCED.replace("Dummy", "Dummy meta target-role=Stopped")),
+    ] {
+        assert_eq!(by_tool(&mut world, 2, change.clone()), Reply::Refused(Refusal::NoQuorum), "{change:?}");
+    }
+    for change in [
+        mark(1),
+        with(" startup-fencing=false"),
+        with("\nproperty replication: web_REPL_INFO=n2"),
+        with("\nlocation drbd-fence-by-handler-r0-web web -inf: n1"),
+        with(&format!("\n{POWER}")),
+        with(" no-quorum-policy=ignore"),
+        standby(),
+    ] {
+        assert!(matches!(by_tool(&mut world, 2, change.clone()), Reply::Changed { .. }), "{change:?}");
+    }
+}
+
+#[test]
+fn tools_wait_for_the_fencing_of_a_lost_peer_but_not_for_absent_daemons() {
+    let mut world = split_pair(Fault::Exits(1));
+    assert!(
+        matches!(by_tool(&mut world, 2, standby()), Reply::Refused(refusal) if refusal.to_string().contains("not fenced yet"))
+    );
+    assert!(matches!(by_tool(&mut world, 2, mark(1)), Reply::Changed { .. }));
+    assert!(matches!(by_tool(&mut restarted_alone(2), 2, standby()), Reply::Changed { .. }));
 }
 
 #[test]

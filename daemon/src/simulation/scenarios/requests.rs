@@ -164,9 +164,12 @@ fn a_forced_removal_ends_at_a_failed_stop() {
 }
 
 #[test]
-fn an_unmanaged_group_is_removed_in_order() {
+fn an_unmanaged_group_is_removed_only_after_it_was_told_to_stop_and_then_in_order() {
     let mut world = Site::of(3).running(GROUP);
     world.change(1, resource_change("both", ResourceChange::Unmanage));
+    let reply = world.try_change(1, replacement("property stonith-enabled=false"));
+    assert!(matches!(&reply, Reply::Refused(refusal) if refusal.to_string().contains("not managed: a, b")), "{reply:?}");
+    world.change(1, resource_change("both", ResourceChange::Stop));
     world.change(1, replacement("property stonith-enabled=false"));
     world.run_for(5_000);
     assert!(world.calls("b", "stop")[0].ended.unwrap().at_ms <= world.calls("a", "stop")[0].began_ms);

@@ -13,6 +13,7 @@ use pengine_controller::core::change::records::is_own_record;
 use pengine_controller::core::{TO_BE_REMOVED, own_schema, with_own_schema};
 use pengine_host::agents::{AgentCatalog, RemarkKind};
 
+use super::older::{check_guards, keep};
 use super::{Edit, Reliance, epochs, parse, version_of};
 use crate::installed;
 use crate::session::{Session, ToolError, real_now, unexpected_reply};
@@ -95,7 +96,12 @@ impl Session<'_> {
         if epochs(base) < epochs(present) {
             return Err(ToolError::outdated(Refusal::Stale { base, present }));
         }
-        Ok(self.replace(&parse(text)?, new, xml, present, None)?)
+        let (live, mut new) = (parse(text)?, new.clone());
+        // The daemon says what is wrong with a document that has no configuration.
+        let notes = if new.root().child("configuration").is_some() { keep(&live, &mut new, base)? } else { Vec::new() };
+        self.replace(&live, &new, if notes.is_empty() { xml } else { new.to_xml() }, present, None)?;
+        notes.iter().for_each(|note| self.warn(note));
+        Ok(())
     }
 
     fn replace(
@@ -106,6 +112,9 @@ impl Session<'_> {
         base: Version,
         original: Option<Box<Original>>,
     ) -> Result<(), Failure> {
+        if !self.is_forced() {
+            check_guards(before, after)?;
+        }
         let doubts = if self.is_for_agent() { Vec::new() } else { self.doubts(before, after)? };
         match self.try_edit(Change::Cib(CibChange::Replace { xml, base: Some(base) }), original)? {
             Err(ClientError::Refused(stale @ Refusal::Stale { .. })) => return Err(Failure::Overtaken(stale)),

@@ -4,6 +4,7 @@ mod cluster;
 mod difference;
 mod edit;
 mod file;
+mod older;
 mod patch;
 mod write_back;
 mod xpath;

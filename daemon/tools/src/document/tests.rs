@@ -75,7 +75,9 @@ fn elements_are_created_changed_replaced_and_deleted() {
     assert!(place.text().contains(r#"id="new""#));
     assert_eq!(place.run(&["cibadmin", "-D", "-X", r#"<rsc_location id="new" rsc="ip"/>"#]).status, 0);
     assert!(!place.text().contains(r#"id="new""#));
-    assert_eq!(place.run(&["cibadmin", "--delete-all", "--xpath", "//constraints/*"]).status, 0);
+    assert_eq!(place.run(&["cibadmin", "--delete-all", "--xpath", "//constraints/*"]).status, 107);
+    assert!(place.text().contains(r#"id="home""#));
+    assert_eq!(place.run(&["cibadmin", "--delete-all", "--force", "--xpath", "//constraints/*"]).status, 0);
     assert!(place.text().contains("<constraints/>"), "{}", place.text());
 }
 

@@ -91,7 +91,7 @@ impl<'d> WriteBack<'d> {
     }
 }
 
-fn configuration_of(document: ElementRef<'_>) -> Result<EditableCib, ToolError> {
+pub(super) fn configuration_of(document: ElementRef<'_>) -> Result<EditableCib, ToolError> {
     let configuration =
         document.child("configuration").ok_or_else(|| ToolError::no_such("the document has no <configuration>"))?;
     EditableCib::parse(&format!(r#"<cib validate-with="none">{}</cib>"#, write_xml(configuration))).map_err(ToolError::unusable)

@@ -67,6 +67,7 @@ pub(super) fn reply(request: ElementRef<'_>, outcome: Result<&str, &ToolError>) 
         Err(exit_status::NO_SUCH) => "-6",
         Err(exit_status::USAGE) => "-95",
         Err(status::EXISTS) => "-17",
+        Err(status::NO_QUORUM) => "-202",
         Err(status::OUTDATED) => "-205",
         Err(status::UNUSABLE) => "-203",
         Err(exit_status::NOT_ALLOWED) => "-13",
@@ -136,8 +137,10 @@ impl<'r> CibRequest<'r> {
             _ => vec![self],
         };
         let reliance = Reliance::of_all(steps.iter().map(|step| step.reliance()));
-        session
-            .change_cib_relying_on(&reliance, &|cib| cib_view::edit(cib, |cib| steps.iter().try_for_each(|step| step.edit(cib))))
+        let replacements = steps.iter().filter(|step| step.operation() == "cib_replace").filter_map(|step| step.data().ok());
+        session.replace_in_cib(replacements, &reliance, &|cib| {
+            cib_view::edit(cib, |cib| steps.iter().try_for_each(|step| step.edit(cib)))
+        })
     }
 
     fn reliance(self) -> Reliance {

@@ -4,8 +4,8 @@ use std::path::PathBuf;
 use std::time::Instant;
 
 use clap::{Args, Subcommand};
-use pengine::AgentRecords;
 use pengine::cib::EditableCib;
+use pengine::{AgentRecords, KeptHolds};
 use pengine_control::{Change, CibChange, Reply, Request, Version, exit_status};
 use pengine_controller::core::with_own_schema;
 use serde_json::json;
@@ -127,7 +127,7 @@ impl CibArgs {
     }
 }
 
-/// Gives a CIB what agents have recorded. If it is a copy of the present configuration, each difference is the user's own edit.
+/// Gives a CIB what agents have recorded, and an older one also the holds. If it is a copy of the present configuration, each difference is the user's own edit.
 /// Returns the version that the records are from.
 fn keep_records(daemon: &Daemon, xml: &mut String) -> Result<Option<Version>, CommandError> {
     // Without resources, there are no agents.
@@ -135,13 +135,27 @@ fn keep_records(daemon: &Daemon, xml: &mut String) -> Result<Option<Version>, Co
         return Ok(None);
     }
     let (live, version) = daemon.cib_text(None)?;
-    if version_of(xml).map(configuration) == Some(configuration(version)) {
+    let age = version_of(xml).map(configuration).cmp(&Some(configuration(version)));
+    if age.is_eq() {
         return Ok(Some(version));
     }
-    match EditableCib::parse(&live) {
-        Ok(live) => AgentRecords::keep_in_xml(&live, xml).notes().into_iter().for_each(print_note),
+    match (EditableCib::parse(&live), EditableCib::parse(xml)) {
+        (Ok(live), Ok(mut new)) => {
+            let mut notes = AgentRecords::keep(&live, &mut new).notes();
+            if age.is_lt() {
+                notes.extend(KeptHolds::keep(&live, &mut new).note());
+            }
+            if !notes.is_empty() {
+                *xml = new.to_xml();
+            }
+            notes.into_iter().for_each(print_note);
+        }
         // This command is the way to replace such a CIB.
-        Err(error) => print_warning(format_args!("the present CIB can't be read, so what agents have recorded is lost: {error}")),
+        (Err(error), _) => {
+            print_warning(format_args!("the present CIB can't be read, so what agents have recorded is lost: {error}"))
+        }
+        // The cluster says what is wrong with it.
+        (_, Err(_)) => {}
     }
     Ok(Some(version))
 }

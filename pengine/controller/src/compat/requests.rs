@@ -29,6 +29,9 @@ pub struct RequestSource {
 pub struct RequestDetails {
     /// A change of the configuration needs no quorum.
     pub needs_no_quorum: bool,
+    /// See [`Terms::only_urgent`].
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub only_urgent: bool,
     /// The errors that keep a change from being made.
     pub checks: Checks,
     /// The server unpacks a reply with details.
@@ -100,6 +103,7 @@ impl RequestDetails {
         };
         Self {
             needs_no_quorum: request.needs_write() && (options.force || options.without_quorum),
+            only_urgent: request.needs_write() && options.only_urgent,
             checks,
             takes_details: has_details(request) || options.forecast,
             wants_forecast: options.forecast,
@@ -161,6 +165,7 @@ pub fn call_of(source: RequestSource, request: RequestId, what: Request) -> (Add
     let RequestSource { limited, author, node, details } = source;
     let RequestDetails {
         needs_no_quorum,
+        only_urgent,
         checks,
         takes_details,
         wants_forecast,
@@ -184,7 +189,14 @@ pub fn call_of(source: RequestSource, request: RequestId, what: Request) -> (Add
     let call = Call {
         what,
         mode: if is_tried { Mode::Try(aim.map(|aim| *aim).unwrap_or_default()) } else { Mode::Do },
-        terms: Terms { checks, needs_no_quorum, on_stuck_removal: on_stuck_removal.unwrap_or_default(), key, original },
+        terms: Terms {
+            checks,
+            needs_no_quorum,
+            only_urgent,
+            on_stuck_removal: on_stuck_removal.unwrap_or_default(),
+            key,
+            original,
+        },
         by: Caller { limited, author, node, remote, masked },
     };
     (Address { request, takes_details }, call)

@@ -115,6 +115,9 @@ pub struct Terms {
     /// The errors that keep it from being made.
     pub checks: Checks,
     pub needs_no_quorum: bool,
+    /// That holds only for a change that can't wait (NODE-20).
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub only_urgent: bool,
     pub on_stuck_removal: OnStuckRemoval,
     /// Identifies a call that must take effect only once, although its node sends it again in each term.
     pub key: Option<String>,

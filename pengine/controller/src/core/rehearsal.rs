@@ -208,7 +208,7 @@ impl<'o> Rehearsal<'o> {
 
     /// Makes a call, and does all that follows from it.
     pub(crate) fn call(&mut self, mut call: Call) -> Result<(), Rejection> {
-        call.terms.needs_no_quorum = true;
+        (call.terms.needs_no_quorum, call.terms.only_urgent) = (true, false);
         // The stops have to stay, so that the verdict can say what is in their way.
         if let OnStuckRemoval::Restore { .. } = call.terms.on_stuck_removal {
             call.terms.on_stuck_removal = OnStuckRemoval::Refuse;

@@ -8,8 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::agent::{is_kept_by_agent, is_setting_of_agent};
 use crate::analysis::check::is_option;
 use crate::analysis::data_guards::{differing_guards, guards, remove_guards, restore_guards};
+use crate::analysis::live_settings::{node_named, nodes};
 use crate::cib::edit::{OPTIONS_SET, Sets, pairs_named};
-use crate::cib::{ConfiguredResource, EditableCib, ElementId, ElementRef};
+use crate::cib::{ConfiguredResource, EditableCib, ElementRef};
 use crate::read::history::matching::base_name;
 
 /// A permanent attribute of a node, or a cluster property.
@@ -54,14 +55,11 @@ impl AgentRecords {
         records
     }
 
-    /// The same for a CIB as text. One that can't be read stays as it is, so that the cluster can say what is wrong with it.
-    pub fn keep_in_xml(live: &EditableCib, xml: &mut String) -> Self {
-        let Ok(mut new) = EditableCib::parse(xml) else { return Self::default() };
-        let records = Self::keep(live, &mut new);
-        if !records.kept.is_empty() || !records.guards.is_empty() {
-            *xml = new.to_xml();
-        }
-        records
+    /// The same for only the constraints that guard data.
+    pub fn keep_guards(live: &EditableCib, new: &mut EditableCib) -> Self {
+        let guards = differing_guards(live, new);
+        restore_guards(live, new, &guards);
+        Self { guards, ..Self::default() }
     }
 
     /// Removes all records from a configuration that has no live cluster to take them from. Returns their list, if it had any.
@@ -181,10 +179,6 @@ fn value<'c>(pairs: &Pairs<'c>, record: &Record) -> Option<&'c str> {
     pairs.get(record)?.attr("value")
 }
 
-fn nodes(cib: &EditableCib) -> impl Iterator<Item = ElementRef<'_>> {
-    cib.section("nodes").into_iter().flat_map(|nodes| nodes.children_named("node"))
-}
-
 fn kind_of_sets(node: Option<&str>) -> &'static str {
     if node.is_some() { "instance_attributes" } else { "cluster_property_set" }
 }
@@ -219,15 +213,4 @@ fn restore(new: &mut EditableCib, record: &Record, live: Option<ElementRef<'_>>)
         Some(set) if is_missing && record.node.is_none() => sets.set_in(set.id().unwrap_or(OPTIONS_SET), &record.name, value),
         _ => sets.set(&record.name, value),
     }
-}
-
-/// Finds a node, or adds the live one without its attributes. The cluster would add it again, too, but its records would be gone.
-fn node_named(new: &mut EditableCib, name: &str, live: Option<ElementRef<'_>>) -> Option<ElementId> {
-    if let Some(node) = nodes(new).find(|node| node.attr("uname") == Some(name)) {
-        return Some(node.element_id());
-    }
-    // Another node may have got its id.
-    let live = live.filter(|live| nodes(new).all(|node| node.id() != live.id()))?;
-    let section = new.section_mut("nodes");
-    Some(new.tree_mut().copy_one(Some(section), live))
 }

@@ -7,7 +7,7 @@ use crate::cib::edit::{MoveKind, Sets, is_resource};
 use crate::cib::{EditableCib, ElementId, ElementRef, parse_bool};
 
 /// Our own commands begin the names of their attributes and constraints with this.
-const OWN: &str = "pengine-";
+pub(super) const OWN: &str = "pengine-";
 /// How the id of the ban begins under which a former PostgreSQL primary is rewound.
 const REJOIN_BAN: &str = "pengine-rejoin-";
 const OPTIONS: [&str; 7] = [
@@ -22,7 +22,7 @@ const OPTIONS: [&str; 7] = [
 
 /// An element that can have such settings.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum Owner {
+pub(super) enum Owner {
     Cluster,
     Defaults,
     Node(String),
@@ -30,7 +30,7 @@ enum Owner {
 }
 
 impl Owner {
-    fn all(cib: &EditableCib) -> BTreeMap<Self, ElementId> {
+    pub(super) fn all(cib: &EditableCib) -> BTreeMap<Self, ElementId> {
         let owner = |element: ElementRef<'_>| match element.name() {
             "crm_config" => Some(Self::Cluster),
             "rsc_defaults" => Some(Self::Defaults),
@@ -42,7 +42,7 @@ impl Owner {
         elements.filter_map(|element| Some((owner(element)?, element.element_id()))).collect()
     }
 
-    fn kind_of_sets(&self) -> &'static str {
+    pub(super) fn kind_of_sets(&self) -> &'static str {
         match self {
             Self::Cluster => "cluster_property_set",
             Self::Node(_) => "instance_attributes",
@@ -82,6 +82,31 @@ pub fn dissolved_with_live_settings(live: &EditableCib, new: &EditableCib) -> Ve
     dissolved
 }
 
+/// The resources, constraints, fencing levels, alerts and other elements with a name of their own that a new configuration lacks.
+/// Moves and bans don't count, because they only go with their resources.
+#[must_use]
+pub fn removed_elements(live: &EditableCib, new: &EditableCib) -> Vec<String> {
+    let kept = BTreeSet::from_iter(named_elements(new));
+    let temporary = BTreeSet::from_iter(temporary_constraints(live).into_iter().map(|(id, _)| id));
+    // A guard follows its resource to a new name.
+    named_elements(live).into_iter().filter(|id| !kept.contains(id) && !temporary.contains(id) && !guards_data(id)).collect()
+}
+
+fn named_elements(cib: &EditableCib) -> Vec<String> {
+    let mut names = Vec::new();
+    for element in cib.section("configuration").into_iter().flat_map(ElementRef::descendants) {
+        let section = element.parent().map(ElementRef::name).unwrap_or_default();
+        if element.name() == "fencing-level" {
+            // A text has no ids for levels.
+            let target = ["target", "target-pattern", "target-value"].into_iter().find_map(|name| element.attr(name));
+            names.push(format!("fencing level {} of {}", element.attr("index").unwrap_or_default(), target.unwrap_or_default()));
+        } else if is_resource(element.name()) || matches!(section, "resources" | "constraints" | "tags" | "alerts" | "acls") {
+            names.extend(element.id().map(str::to_owned));
+        }
+    }
+    names
+}
+
 /// Gives a new configuration the standbys, maintenances, moves and bans of the live one, and what the cluster has set itself. Returns
 /// the settings and constraints of the new one that this has overruled.
 pub fn keep_live_settings(live: &EditableCib, new: &mut EditableCib) -> BTreeSet<String> {
@@ -118,7 +143,7 @@ pub fn keep_live_settings(live: &EditableCib, new: &mut EditableCib) -> BTreeSet
     overruled
 }
 
-fn add_pair(new: &mut EditableCib, owner: &Owner, element: ElementId, name: &str, live: ElementRef<'_>) {
+pub(super) fn add_pair(new: &mut EditableCib, owner: &Owner, element: ElementId, name: &str, live: ElementRef<'_>) {
     Sets::of(new.tree_mut(), element, owner.kind_of_sets()).set(name, live.attr("value"));
     // `cluster start` knows the maintenance of `cluster stop` by its id.
     let added = owner.live_pairs(new.element(element)).into_iter().find(|(own, _)| *own == name).map(|(_, at)| at.element_id());
@@ -128,13 +153,29 @@ fn add_pair(new: &mut EditableCib, owner: &Owner, element: ElementId, name: &str
 }
 
 /// Whether the location constraint with this id keeps outdated or half-repaired data from being used.
-pub(super) fn guards_data(id: &str) -> bool {
+#[must_use]
+pub fn guards_data(id: &str) -> bool {
     id.starts_with(DRBD_CONSTRAINT) || id.starts_with(REJOIN_BAN)
 }
 
 /// Moves and bans. Those that guard data are kept with the records of agents.
-fn temporary_constraints(cib: &EditableCib) -> Vec<(String, ElementId)> {
+pub(super) fn temporary_constraints(cib: &EditableCib) -> Vec<(String, ElementId)> {
     let is_temporary = |id: &&str| MoveKind::of_id(id).is_some() || id.starts_with(OWN) && !guards_data(id);
     let locations = cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_location"));
     locations.filter_map(|location| Some((location.id().filter(is_temporary)?.to_owned(), location.element_id()))).collect()
+}
+
+pub(super) fn nodes(cib: &EditableCib) -> impl Iterator<Item = ElementRef<'_>> {
+    cib.section("nodes").into_iter().flat_map(|nodes| nodes.children_named("node"))
+}
+
+/// Finds a node, or adds the live one without its attributes. The cluster would add it again, too, but its records would be gone.
+pub(super) fn node_named(new: &mut EditableCib, name: &str, live: Option<ElementRef<'_>>) -> Option<ElementId> {
+    if let Some(node) = nodes(new).find(|node| node.attr("uname") == Some(name)) {
+        return Some(node.element_id());
+    }
+    // Another node may have got its id.
+    let live = live.filter(|live| nodes(new).all(|node| node.id() != live.id()))?;
+    let section = new.section_mut("nodes");
+    Some(new.tree_mut().copy_one(Some(section), live))
 }

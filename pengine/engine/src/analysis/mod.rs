@@ -16,6 +16,7 @@ pub mod digests;
 pub mod explain;
 pub mod fence_devices;
 pub mod fencing;
+pub mod holds;
 pub mod interruption;
 pub mod left_alone;
 pub mod live_settings;

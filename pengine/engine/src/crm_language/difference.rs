@@ -64,6 +64,14 @@ pub fn difference_in_settings(first: &EditableCib, second: &EditableCib, secrets
     shown
 }
 
+/// Whether [`difference_in_settings`] finds nothing.
+#[doc(hidden)]
+#[must_use]
+pub fn have_same_settings(first: &EditableCib, second: &EditableCib) -> bool {
+    let [first, second] = [first, second].map(with_sorted_pairs);
+    changes(&first, &second, None).is_empty()
+}
+
 fn with_sorted_pairs(cib: &EditableCib) -> EditableCib {
     let mut pairs = Vec::from_iter(cib.root().descendants().filter(|element| element.name() == "nvpair"));
     pairs.sort_by_key(|pair| pair.attr("name"));

@@ -40,7 +40,7 @@ mod write;
 pub use dialect::Dialect;
 pub use difference::{ChangeKind, CommandChange, difference};
 #[doc(hidden)]
-pub use difference::{difference_hiding, difference_in_settings};
+pub use difference::{difference_hiding, difference_in_settings, have_same_settings};
 pub use document::{is_language, parse, put_nodes_online};
 pub use edit::{EditError, element, remove, rename, set_value, value};
 pub use error::{Choice, ErrorKind, Expected, LanguageError, Problem};

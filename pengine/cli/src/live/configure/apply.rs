@@ -1,11 +1,14 @@
 //! `pengine configure apply`: makes the cluster's configuration match a file, apart from what belongs to the running cluster.
 
-use std::io::{IsTerminal as _, stdin};
+use std::io::{IsTerminal as _, stderr, stdin};
 use std::path::PathBuf;
 
 use clap::Args;
+use pengine::cib::EditableCib;
 use pengine::crm_language::{LoadMode, difference_in_settings};
-use pengine::{AgentRecords, dissolved_with_live_settings, keep_live_settings};
+use pengine::{AgentRecords, KeptHolds, dissolved_with_live_settings, keep_live_settings, removed_elements};
+use pengine_control::exit_status;
+use pengine_controller::verdict::short_list;
 use serde_json::{Map, json};
 
 use super::super::change::{confirm, repeat_if_stale};
@@ -25,7 +28,7 @@ pub(super) struct ApplyArgs {
     /// Only show the differences; the exit status is 1 if there are any
     #[arg(long, conflicts_with_all = ["dry_run", "wait"])]
     check: bool,
-    /// Don't ask for confirmation
+    /// Don't ask for confirmation; without a terminal, this is needed to remove anything
     #[arg(long)]
     yes: bool,
     #[command(flatten)]
@@ -49,6 +52,7 @@ impl ApplyArgs {
         if !overruled.is_empty() {
             print_note(format!("the running cluster decides about these, so the file's values are ignored: {overruled}"));
         }
+        KeptHolds::keep(&live, &mut wanted).note().into_iter().for_each(print_note);
         let changes = difference_in_settings(&live, &wanted, &document.agents().secret_names([live.root(), wanted.root()]));
         let is_changed = !changes.is_empty() && !self.check && !self.edit.change.is_dry_run();
         let fields = Map::from_iter([("changed".to_owned(), json!(is_changed)), ("changes".to_owned(), json!(changes))]);
@@ -71,13 +75,31 @@ impl ApplyArgs {
         }
         document.check_agents(&live, &wanted, &self.edit)?;
         let base = Base::exactly(version);
-        if matches!(daemon.format, OutputFormat::Text) {
+        let is_text = matches!(daemon.format, OutputFormat::Text);
+        if is_text {
             print_stdout(lines(&changes) + "\n")?;
-            if is_changed && !self.yes && stdin().is_terminal() {
+        }
+        if is_changed && !self.yes {
+            if is_text && stdin().is_terminal() && stderr().is_terminal() {
                 document.show_plan(&wanted, &base, &self.edit)?;
                 confirm("Apply it?", false)?;
+            } else {
+                refuse_removals(&live, &wanted, name)?;
             }
         }
         Document::Cluster(&Daemon { fields, ..daemon.clone() }).save(&wanted, &base, &self.edit, &[])
     }
+}
+
+/// Nobody can be asked, and the wrong file would remove all services.
+fn refuse_removals(live: &EditableCib, wanted: &EditableCib, name: &str) -> Result<(), CommandError> {
+    let removed = removed_elements(live, wanted);
+    if removed.is_empty() {
+        return Ok(());
+    }
+    let problem = format_args!(
+        "nothing was changed, because applying {name} would remove {}, and there is no terminal to ask on. Add --yes if you mean that",
+        short_list(removed.iter().map(String::as_str))
+    );
+    Err(CommandError::new(exit_status::USAGE, problem))
 }

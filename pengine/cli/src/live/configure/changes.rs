@@ -191,7 +191,7 @@ pub(super) fn load_text(
         let (before, version) = document.read()?;
         let mut cib = loaded(document, &before, (text, name), mode, is_first)?;
         // A command that is typed names only what it is meant to change.
-        let notes = if mode == LoadMode::Add { Vec::new() } else { document.keep_records(&before, &mut cib).notes() };
+        let notes = if mode == LoadMode::Add { Vec::new() } else { document.keep_records_and_holds(&before, &mut cib) };
         if std::mem::take(&mut is_first) {
             notes.into_iter().for_each(print_note);
         }

@@ -2,13 +2,13 @@
 
 use std::path::Path;
 
-use pengine::AgentRecords;
 use pengine::check::check;
 use pengine::cib::storable::check_element;
 use pengine::cib::{EditableCib, write_xml};
 use pengine::crm_language::{WriteOptions, is_language, write};
 use pengine::outcome::Prediction;
 use pengine::search::Events;
+use pengine::{AgentRecords, KeptHolds};
 use pengine_control::{Change, CibChange, Original, Version};
 use pengine_controller::forecast::of_prediction;
 use pengine_host::agents::AgentCatalog;
@@ -78,11 +78,23 @@ impl<'d> Document<'d> {
         }
     }
 
-    /// Gives a loaded configuration what agents have recorded. A file with a status counts as live, because it may be a shadow or
-    /// working copy that goes back to its cluster.
+    /// A file with a status counts as live, because it may be a shadow or working copy that goes back to its cluster.
+    fn is_live(&self, cib: &EditableCib) -> bool {
+        matches!(self, Self::Cluster(_)) || cib.root().child("status").is_some_and(|status| status.child("node_state").is_some())
+    }
+
+    /// Gives a loaded configuration what agents have recorded.
     pub fn keep_records(&self, before: &EditableCib, loaded: &mut EditableCib) -> AgentRecords {
-        let has_status = before.root().child("status").is_some_and(|status| status.child("node_state").is_some());
-        if has_status || matches!(self, Self::Cluster(_)) { AgentRecords::keep(before, loaded) } else { AgentRecords::default() }
+        if self.is_live(before) { AgentRecords::keep(before, loaded) } else { AgentRecords::default() }
+    }
+
+    /// Gives the configuration of a file what agents have recorded, and the holds that it is silent about. Returns the notes on that.
+    pub fn keep_records_and_holds(&self, before: &EditableCib, loaded: &mut EditableCib) -> Vec<String> {
+        let mut notes = self.keep_records(before, loaded).notes();
+        if self.is_live(before) {
+            notes.extend(KeptHolds::keep(before, loaded).note());
+        }
+        notes
     }
 
     /// The agents that the resources can use.

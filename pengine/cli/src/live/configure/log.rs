@@ -84,7 +84,7 @@ pub(super) fn diff_with_file(daemon: &Daemon, file: &Path) -> Result<(), Command
     let source = Source::of(file);
     let mut saved = source.parse_editable(&source.read_text()?)?;
     let (present, _) = daemon.configuration()?;
-    Document::Cluster(daemon).keep_records(&present, &mut saved).notes().into_iter().for_each(print_note);
+    Document::Cluster(daemon).keep_records_and_holds(&present, &mut saved).into_iter().for_each(print_note);
     let changes = difference_in_settings(&present, &saved, &AgentCatalog::new().secret_names([present.root(), saved.root()]));
     let text =
         |_| if changes.is_empty() { "The file has the same configuration as the cluster\n".to_owned() } else { lines(&changes) };

@@ -9,6 +9,7 @@ pub(super) mod removal;
 mod replaced_agents;
 mod restoration;
 mod unfenced_devices;
+mod urgency;
 
 use std::collections::VecDeque;
 
@@ -224,10 +225,7 @@ impl Configurator {
 impl Configurator {
     /// Makes a change as soon as the earlier ones are saved, and as soon as no other partition can undo it.
     fn change_configuration(&mut self, context: &mut Context, pending: PendingChange) {
-        if demand_of(context, &pending) == SaveDemand::Lasting
-            && expects_authority(context)
-            && !repairs_fencing(context, &pending)
-        {
+        if needs_authority(context, &pending) && expects_authority(context) && !repairs_fencing(context, &pending) {
             return self.held.hold(pending, context.now);
         }
         self.make_or_refuse(context, pending);
@@ -236,7 +234,7 @@ impl Configurator {
     /// Without full authority, other nodes may change the configuration at the same time, and only one change would last. So people
     /// must force it; agents can't wait (NODE-20).
     fn make_or_refuse(&mut self, context: &mut Context, pending: PendingChange) {
-        if demand_of(context, &pending) == SaveDemand::Lasting
+        if needs_authority(context, &pending)
             && let Err(refusal) = check_authority(context, || repairs_fencing(context, &pending))
         {
             return pending.reply(context, Err(refusal));
@@ -418,6 +416,18 @@ pub(super) fn check_authority(context: &Context, repairs_fencing: impl FnOnce() 
         Authority::Contested => Err(Risk::Contested.into()),
         Authority::TooFewDaemons => Err(Risk::TooFewDaemons { online, all }.into()),
     }
+}
+
+/// Whether a change is made only if no other partition can undo it. `pcs` and `crm` have no way to force one, so they may go on where
+/// the other daemons are merely absent.
+fn needs_authority(context: &Context, pending: &PendingChange) -> bool {
+    if !pending.terms.only_urgent {
+        return demand_of(context, pending) == SaveDemand::Lasting;
+    }
+    // A change that has no draft is refused for its own reason.
+    authority(context) == Authority::Contested
+        && !context.document.has_quorum_policy(&["ignore"])
+        && draft(context, &pending.change).is_ok_and(|draft| !urgency::is_urgent(&context.document, &draft))
 }
 
 fn demand_of(context: &Context, pending: &PendingChange) -> SaveDemand {

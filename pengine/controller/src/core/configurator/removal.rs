@@ -237,8 +237,12 @@ fn is_known_not_to_stop(context: &Context, primitives: &Ids, stopping: &Draft) -
 
 /// Fails if a change removes what runs and is blocked or unmanaged, and its caller wants everything stopped in order.
 pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, changed: &Cib) -> Result<(), Rejection> {
-    if pending.terms.on_stuck_removal == OnStuckRemoval::InsistIfKnown || !matches!(pending.stage, Stage::Requested) {
+    if !matches!(pending.stage, Stage::Requested) {
         return Ok(());
+    }
+    if pending.terms.on_stuck_removal == OnStuckRemoval::InsistIfKnown {
+        let is_guarded = pending.by.author.is_some() && pending.terms.checks != Checks::Nothing;
+        return if is_guarded { check_unmanaged(context, changed) } else { Ok(()) };
     }
     let removed = missing_primitives(context, changed);
     let active = context.present_instances_of(&removed);
@@ -246,6 +250,22 @@ pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, change
     let running = running.map(|instance| (base_name(&instance.name), instance.managed, instance.blocked));
     let found = Unstoppable::among(running);
     found.map_or(Ok(()), |found| Err(Rejection::Unstoppable(found)))
+}
+
+/// Fails if a removal would stop what somebody has told the cluster to leave alone, and has not told it to stop since.
+fn check_unmanaged(context: &Context, changed: &Cib) -> Result<(), Rejection> {
+    let removed = running_and_removed(context, changed);
+    if removed.is_empty() {
+        return Ok(());
+    }
+    let active = instances(context, &removed);
+    let unmanaged = active.iter().filter(|instance| is_left_alone(instance));
+    let mut primitives: Ids = unmanaged.map(|instance| base_name(&instance.name).to_owned()).collect();
+    if !primitives.is_empty() {
+        let view = ConfigurationView::of(context.document.cib(), &context.engine_settings());
+        primitives.retain(|id| !view.primitives().get(id).is_some_and(|primitive| primitive.is_told_to_stop));
+    }
+    if primitives.is_empty() { Ok(()) } else { Err(Rejection::Unstoppable(Unstoppable { primitives, are_blocked: false })) }
 }
 
 /// Fails if a change removes a blocked primitive, and so gets its node fenced: the primitive loses its `on-fail=block`.
