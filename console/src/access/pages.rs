@@ -186,7 +186,7 @@ mod tests {
     #[tokio::test]
     async fn logging_out_needs_the_token_and_ends_the_session() {
         let access = Arc::new(Access::default());
-        let secret = access.enter_by_link(&access.new_link()).unwrap();
+        let secret = access.enter_by_link(&access.new_link(), Instant::now()).unwrap();
         let cookie = format!("{}={}", access.cookie_name(), secret.text());
         let headers = HeaderMap::from_iter([(COOKIE, cookie.parse().unwrap())]);
         let session = access.session(&headers).unwrap();

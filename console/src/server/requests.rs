@@ -57,7 +57,7 @@ mod tests {
     #[tokio::test]
     async fn a_stream_of_events_ends_with_the_session() {
         let app = App::new(Cluster::of_daemon("/nowhere".into()), None);
-        let secret = app.access.enter_by_link(&app.access.new_link()).unwrap();
+        let secret = app.access.enter_by_link(&app.access.new_link(), std::time::Instant::now()).unwrap();
         let cookie = format!("pengine-console-0={}", secret.text());
         let endless =
             || async { ([(CONTENT_TYPE, "text/event-stream")], Body::from_stream(stream::pending::<Result<Vec<u8>, String>>())) };
