@@ -41,6 +41,7 @@ mod planted_mistakes;
 mod practice;
 mod questions;
 mod report;
+mod roll;
 mod root_causes;
 mod running_cluster;
 mod scenarios;

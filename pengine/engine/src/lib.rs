@@ -85,7 +85,9 @@ pub mod outcome {
 /// Plans for taking one node after the other out of service.
 #[doc(hidden)]
 pub mod roll {
-    pub use crate::analysis::audit::roll::{Lack, LackKind, Obstacle, Request, Survey, Turn, plan};
+    pub use crate::analysis::audit::roll::{
+        Lack, LackKind, Obstacle, Proof, Request, Survey, TrialMove, Turn, expected_trial, plan, proof,
+    };
 }
 
 /// The search for changes that make a cluster do what somebody expects. The controller has the language of expectations.

@@ -6,7 +6,7 @@ use std::fmt;
 
 use super::lists::listed;
 use super::outcome::Tense;
-use crate::analysis::audit::roll::{Lack, LackKind, Obstacle, Turn};
+use crate::analysis::audit::roll::{Lack, LackKind, Obstacle, TrialMove, Turn};
 
 /// How many downtimes a turn names.
 const TIMES: usize = 3;
@@ -16,12 +16,25 @@ impl fmt::Display for Lack {
         let service = &self.service;
         match self.kind {
             LackKind::Departure => write!(out, "{service} is still active on the node"),
+            LackKind::Arrival => write!(out, "{service} has not moved to the patched node"),
             LackKind::Place => write!(out, "{service} is not running"),
             LackKind::Primary => write!(out, "{service} has no primary"),
             LackKind::Instance => write!(out, "{service} has fewer instances than before"),
             LackKind::Candidate => write!(out, "a replica of {service} can't be promoted yet"),
             LackKind::Successor => write!(out, "{service} has no replica that could take over"),
         }
+    }
+}
+
+impl fmt::Display for TrialMove {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { resource, node, extra_downtime, .. } = self;
+        write!(out, "To prove that {node} still works, {resource} moves to {node} before the next node is patched. ")?;
+        if extra_downtime.is_empty() {
+            return write!(out, "That adds no downtime, because it stays there until the roll ends.");
+        }
+        let services = Vec::from_iter(extra_downtime.iter().map(String::as_str));
+        write!(out, "That interrupts {}, which the roll would not need otherwise.", listed(&services))
     }
 }
 

@@ -7,6 +7,7 @@ mod boot;
 mod claim;
 mod command;
 mod progress;
+mod proof;
 mod record;
 mod site;
 mod text;
@@ -18,6 +19,7 @@ use std::time::Duration;
 use clap::Args;
 use pengine::cib::ElementRef;
 use pengine::cib::edit::is_resource;
+use pengine::roll::TrialMove;
 use pengine_controller::verdict::rolled_nodes;
 use pengine_host::duration::parse_duration;
 
@@ -62,6 +64,9 @@ pub(super) struct RollArgs {
     /// Begin a node although the status shows problems
     #[arg(long)]
     force: bool,
+    /// Don't move a resource to the first patched node to prove that the node works
+    #[arg(long)]
+    no_trial: bool,
     /// How long a node may take to drain, to reboot, to join, and to catch up; the command has no limit
     #[arg(long, value_name = "TIME", value_parser = parse_duration, default_value = "30min")]
     timeout: Duration,
@@ -69,7 +74,7 @@ pub(super) struct RollArgs {
     #[arg(long)]
     yes: bool,
     /// Give up a roll that has stopped; its node stays as it is
-    #[arg(long, conflicts_with_all = ["reboot", "nodes", "accept_loss", "force", "command"])]
+    #[arg(long, conflicts_with_all = ["reboot", "nodes", "accept_loss", "force", "no_trial", "command"])]
     abandon: bool,
     /// The unit that continues a roll after a reboot says that nobody reads the output
     #[arg(long, hide = true)]
@@ -138,7 +143,7 @@ impl RollArgs {
         let (rest, leniency) = (site.patience.rest(&site.steering)?, self.leniency(site, Leniency::default())?);
         let turns = site.plan(&rest, &targets, false, &leniency);
         site.check(&rest, &[], &turns, &leniency)?;
-        print_line(&text::plan(&turns))?;
+        print_line(&text::plan(&turns, leniency.expected_trial(&rest, &turns).as_ref()))?;
         print_line(
             "This machine is no node of that cluster, so the machines and their votes were not checked. Nothing was changed (dry run).",
         )
@@ -164,9 +169,19 @@ impl RollArgs {
         site.check(&rest, &targets, &turns, &leniency)
             .map_err(|error| incomplete(format_args!("nothing was changed, because {}", error.message)))?;
         targets.iter().try_for_each(|target| command::require_program(target.member(), &task.command))?;
-        print_line(&text::plan(&turns))?;
+        print_line(&text::plan(&turns, leniency.expected_trial(&rest, &turns).as_ref()))?;
         let (first, left) = (leniency.survey(&rest), turns.into_iter().map(|turn| turn.node).collect());
-        Ok(Record { task, leniency, began: rest.settings.now, first, done: Vec::new(), current: None, left, report: None })
+        Ok(Record {
+            task,
+            leniency,
+            began: rest.settings.now,
+            first,
+            done: Vec::new(),
+            current: None,
+            left,
+            is_proven: false,
+            report: None,
+        })
     }
 
     /// The command can be corrected as long as it has succeeded nowhere. Nodes that are not begun can be left out.
@@ -215,6 +230,7 @@ impl RollArgs {
             leniency.accepted_losses.push(name.clone());
         }
         leniency.ignores_problems |= self.force;
+        leniency.skips_trial |= self.no_trial;
         Ok(leniency)
     }
 }
@@ -248,11 +264,16 @@ fn show_result(mut record: Record, lock: Option<&Lock>, was_repeated: bool) -> R
 fn abandon(site: &Site<'_>, lock: Option<&Lock>) -> Result<(), CommandError> {
     let (cib, nodes) = (site.steering.cib()?, site.steering.status()?.nodes);
     let claimed: Vec<&str> = rolled_nodes(&cib).map(|(node, _)| node).collect();
-    if claimed.is_empty() && Record::read().is_ok_and(|record| record.is_none_or(|record| record.report.is_some())) {
+    let has_trial = TrialMove::is_in(&cib);
+    if claimed.is_empty() && !has_trial && Record::read().is_ok_and(|record| record.is_none_or(|record| record.report.is_some()))
+    {
         return print_line("Nothing to do: there is no unfinished roll");
     }
     let Some(lock) = lock else { return print_line("Would give up the unfinished roll") };
     claimed.iter().try_for_each(|node| claim::set(&site.steering, node, None))?;
+    if has_trial {
+        site.steering.edit(TrialMove::release)?;
+    }
     boot::cancel_continuation()?;
     lock.clear()?;
     print_line("The roll is given up")?;

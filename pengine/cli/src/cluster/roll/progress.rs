@@ -4,7 +4,7 @@ use super::super::print_line;
 use super::record::{Lock, Phase, Record, Report, Visit};
 use super::site::{Site, Target};
 use super::visit::Visitor;
-use super::{boot, text};
+use super::{boot, claim, proof, text};
 use crate::{CommandError, real_now};
 
 /// A roll under way.
@@ -37,6 +37,11 @@ impl Roll<'_> {
                 self.record.current.iter_mut().for_each(|visit| visit.phase = phase.clone());
                 self.lock.save(&self.record)
             })?;
+            // The node stays the current one until then, so a roll that is continued tries it again.
+            if !(self.record.is_proven || left.is_empty() || leniency.skips_trial) {
+                self.record.is_proven = visitor.prove(&left, self.record.began)?;
+            }
+            claim::set(&self.site.steering, &target.name, None)?;
             self.record.done.extend(self.record.current.take().map(|visit| visit.node));
             self.lock.save(&self.record)?;
         }
@@ -62,6 +67,7 @@ impl Roll<'_> {
 
     fn finish(&mut self, is_unseen: bool) -> Result<(), CommandError> {
         let (site, record) = (self.site, &mut self.record);
+        proof::release(site, &record.leniency)?;
         let rest = site.patience.rest(&site.steering)?;
         let losses = site.log(record.began).losses(&record.first, record.began, &rest.cib, &rest.settings);
         let text = text::result(record, losses.as_ref());

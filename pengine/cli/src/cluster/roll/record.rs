@@ -30,6 +30,9 @@ pub(super) struct Record {
     pub(super) current: Option<Visit>,
     /// The nodes after that, in no order.
     pub(super) left: Vec<String>,
+    /// A patched node has run a resource.
+    #[serde(default)]
+    pub(super) is_proven: bool,
     pub(super) report: Option<Report>,
 }
 
@@ -45,6 +48,8 @@ pub(super) struct Task {
 pub(super) struct Leniency {
     pub(super) accepted_losses: Vec<String>,
     pub(super) ignores_problems: bool,
+    #[serde(default)]
+    pub(super) skips_trial: bool,
 }
 
 /// The work on one node.

@@ -4,7 +4,7 @@ use pengine::audit::Premises;
 use pengine::cib::edit::pairs_named;
 use pengine::cib::{ElementRef, is_true};
 use pengine::history::ActionLog;
-use pengine::roll::{Request, Survey, Turn, plan};
+use pengine::roll::{Proof, Request, Survey, TrialMove, Turn, expected_trial, plan, proof};
 use pengine::{Cib, base_name};
 use pengine_control::NodeStatus;
 use pengine_controller::verdict::IssueKind;
@@ -78,6 +78,17 @@ impl Leniency {
 
     pub(super) fn survey(&self, rest: &Rest) -> Survey {
         Survey::of(&rest.cib, &rest.settings, &self.premises())
+    }
+
+    /// The move that a roll with these turns is expected to make, to prove that a patched node works.
+    pub(super) fn expected_trial(&self, rest: &Rest, turns: &[Turn]) -> Option<TrialMove> {
+        let request = Request { nodes: &[], last: None, premises: &self.premises(), measurements: &[] };
+        if self.skips_trial { None } else { expected_trial(&rest.cib, &rest.settings, request, turns) }
+    }
+
+    /// How a patched node can prove that it works, while these nodes are left.
+    pub(super) fn proof(&self, rest: &Rest, node: &str, left: &[String]) -> Proof {
+        proof(&rest.cib, &rest.settings, Request { nodes: left, last: None, premises: &self.premises(), measurements: &[] }, node)
     }
 }
 

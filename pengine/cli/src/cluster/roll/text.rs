@@ -2,7 +2,7 @@
 
 use pengine::outcome::{Outcome, Tense};
 use pengine::report::fold_long_lines;
-use pengine::roll::Turn;
+use pengine::roll::{TrialMove, Turn};
 use pengine::shell_word;
 use pengine_control::NodeStatus;
 
@@ -18,9 +18,10 @@ impl Task {
     }
 }
 
-pub(super) fn plan(turns: &[Turn]) -> String {
+pub(super) fn plan(turns: &[Turn], trial: Option<&TrialMove>) -> String {
     let lines = turns.iter().zip(1..).flat_map(|(turn, number)| {
-        let effects = turn.effect_texts();
+        let mut effects = turn.effect_texts();
+        effects.extend(trial.filter(|trial| trial.node == turn.node).map(TrialMove::to_string));
         [format!("\n  {number}. {}", turn.node)].into_iter().chain(effects.into_iter().map(|effect| format!("\n       {effect}")))
     });
     fold_long_lines(&format!("The nodes take their turns in this order:{}", lines.collect::<String>()))

@@ -1,6 +1,6 @@
 //! Leads one node through its phases: drain, command, reboot, rejoin and restore.
 
-use pengine::roll::Turn;
+use pengine::roll::{TrialMove, Turn};
 use pengine_control::{Change, NodeChange, ResourceChange};
 
 use super::super::patience::incomplete;
@@ -84,11 +84,11 @@ impl Visitor<'_> {
         self.visit.units.iter().try_for_each(|unit| self.target.machine().text(&format!("systemctl start {unit}")).map(drop))
     }
 
-    fn say(&self, text: &str) -> Result<(), CommandError> {
+    pub(super) fn say(&self, text: &str) -> Result<(), CommandError> {
         print_line(&format!("  {}: {text}", self.target.name))
     }
 
-    fn set_standby(&self, on: bool) -> Result<(), CommandError> {
+    pub(super) fn set_standby(&self, on: bool) -> Result<(), CommandError> {
         self.site.steering.change(Change::Node { node: self.target.name.clone(), change: NodeChange::Standby { on } })
     }
 
@@ -237,13 +237,16 @@ impl Visitor<'_> {
     }
 
     fn restore(&self, watch: &Watch<'_>) -> Result<(), CommandError> {
+        // The roll may have been interrupted during the trial, with a ban that keeps its resource down.
+        if TrialMove::has_ban(&self.site.steering.cib()?) {
+            self.site.steering.edit(TrialMove::lift_ban)?;
+        }
         if self.visit.keeps_standby {
             self.say("leaving it in standby, as it was before")?;
         } else {
             self.say("ending the standby, and waiting for its resources")?;
             self.set_standby(false)?;
         }
-        watch.until_restored(&self.visit.before)?;
-        claim::set(&self.site.steering, &self.target.name, None)
+        watch.until_restored(&self.visit.before)
     }
 }

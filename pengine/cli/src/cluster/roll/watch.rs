@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use pengine::roll::{Lack, Survey};
+use pengine::roll::{Lack, Survey, TrialMove};
 use pengine_control::{ClusterStatus, Failure};
 
 use super::super::patience::{incomplete, items};
@@ -36,6 +36,28 @@ impl<'a> Watch<'a> {
     /// Waits until all resources are as strong as before, by scores that are younger than the node's instances.
     pub(super) fn until_restored(&self, before: &Survey) -> Result<(), CommandError> {
         self.until(|now| now.lacks(before), |now| now.age_of_scores(self.node))
+    }
+
+    /// Waits until the resource of a trial runs on the node, and all others are as strong as before.
+    pub(super) fn until_moved(&self, trial: &TrialMove, before: &Survey) -> Result<(), CommandError> {
+        // A cluster that repeats a failed start doesn't come to rest, and the resource is down meanwhile.
+        self.site.patience.wait(|| match self.own_failures()?.first() {
+            Some(failure) => Err(incomplete(failure_text(failure))),
+            None => Ok(self.site.steering.rest()?.map(drop)),
+        })?;
+        self.until(|now| now.lacks_after(trial, before), |_| Duration::ZERO)?;
+        self.until_restored(before)
+    }
+
+    /// What has failed on the node since then.
+    pub(super) fn own_failures(&self) -> Result<Vec<Failure>, CommandError> {
+        let mut failures = self.site.steering.status()?.failures;
+        failures.retain(|failure| failure.node == self.node && self.is_new(failure));
+        Ok(failures)
+    }
+
+    fn is_new(&self, new: &Failure) -> bool {
+        !self.earlier.failures.iter().any(|old| (&old.resource, &old.node, old.at) == (&new.resource, &new.node, new.at))
     }
 
     fn until(&self, lacks: impl Fn(&Survey) -> Vec<Lack>, hold: impl Fn(&Survey) -> Duration) -> Result<(), CommandError> {
@@ -86,11 +108,8 @@ impl<'a> Watch<'a> {
 
     fn refuse_trouble(&self, rest: &Rest) -> Result<(), CommandError> {
         let (earlier, now) = (&self.earlier, &rest.status);
-        let is_same =
-            |one: &Failure, other: &Failure| (&one.resource, &one.node, one.at) == (&other.resource, &other.node, other.at);
         // The connection of a remote node has the node's name, and fails while the node is away.
-        let failures =
-            now.failures.iter().filter(|new| new.resource != self.node && !earlier.failures.iter().any(|old| is_same(old, new)));
+        let failures = now.failures.iter().filter(|new| new.resource != self.node && self.is_new(new));
         let is_machine = |name: &str| name != self.node && self.site.targets(&rest.cib).iter().any(|target| target.name == name);
         let gone =
             now.nodes.iter().filter(|node| node.unclean || !node.online && self.was_online(&node.name) && is_machine(&node.name));

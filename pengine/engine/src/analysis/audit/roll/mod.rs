@@ -1,5 +1,6 @@
 //! Plans to take one node after the other out of service and back, in the order that interrupts services least.
 
+mod proof;
 mod survey;
 #[cfg(all(test, feature = "configure"))]
 #[allow(clippy::unwrap_used)]
@@ -12,6 +13,7 @@ use crate::analysis::outcome::Outcome;
 use crate::cib::Cib;
 use crate::model::Settings;
 
+pub use proof::{Proof, TrialMove, expected_trial, proof};
 pub use survey::{Lack, LackKind, Survey};
 use trial::{State, Trials};
 

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::super::premises::Premises;
 use super::super::services::Services;
+use super::TrialMove;
 use crate::analysis::redundancy::{Fitness, Redundancy};
 use crate::cib::Cib;
 use crate::model::{SchedulerState, Settings};
@@ -50,6 +51,8 @@ pub struct Lack {
 pub enum LackKind {
     /// It is still active on the node that should be empty.
     Departure,
+    /// It is not active on the node that it should move to.
+    Arrival,
     /// It runs nowhere.
     Place,
     /// It has no promoted instance.
@@ -132,6 +135,18 @@ impl Survey {
             let candidate = (now.candidates.len() < before.candidates.len()).then_some(LackKind::Candidate);
             now.outage(before).or(instance).or(candidate)
         })
+    }
+
+    /// What is lacking while a trial should have moved its resource. A replica that it has moved may still be catching up.
+    #[must_use]
+    pub fn lacks_after(&self, trial: &TrialMove, before: &Self) -> Vec<Lack> {
+        let mut lacks = self.lacks(before);
+        lacks.retain(|lack| !lack.kind.is_of_replication());
+        let is_absent = |service: &&String| self.services.get(*service).is_some_and(|now| !now.nodes.contains(&trial.node));
+        lacks.extend(
+            trial.services.iter().filter(is_absent).map(|service| Lack { service: service.clone(), kind: LackKind::Arrival }),
+        );
+        lacks
     }
 
     /// How old the promotion scores of a node can be. The primary's monitor may set them, so a replica that has just started can still have

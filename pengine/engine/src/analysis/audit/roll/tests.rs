@@ -148,3 +148,45 @@ fn the_estimate_of_a_switchover_counts_its_notifications() {
         plan(&cib, &settings(), Request { nodes: &["a".to_owned()], last: None, premises: &Premises::default(), measurements });
     assert_eq!(turns[0].interruptions[0].duration_ms, Some(6000));
 }
+
+/// The proof of b, while these nodes are left.
+fn proof_of_b(resources: &str, left: &[&str]) -> String {
+    let nodes = &Vec::from_iter(left.iter().map(|&node| node.to_owned()));
+    let request = Request { nodes, last: None, premises: &Premises::default(), measurements: &[] };
+    match proof(&running(resources), &settings(), request, "b") {
+        Proof::Runs(resource) => format!("{resource} runs"),
+        Proof::Move(trial) => format!("move {}, ban {:?}, extra {:?}", trial.resource, trial.ban, trial.extra_downtime),
+        Proof::Impossible => "impossible".to_owned(),
+    }
+}
+
+#[test]
+fn a_trial_moves_what_has_to_move_anyway() {
+    let both = format!("{WEB}primitive mail ocf:heartbeat:Dummy\nlocation far mail 1: c\n");
+    assert_eq!(proof_of_b(&both, &["a"]), "move web, ban None, extra []");
+    assert_eq!(proof_of_b(&both, &["c"]), "move mail, ban None, extra []");
+    assert_eq!(proof_of_b(WEB, &["c"]), r#"move web, ban None, extra ["web"]"#);
+    assert_eq!(proof_of_b(&WEB.replace("Dummy", "Dummy meta allow-migrate=true"), &["c"]), "move web, ban None, extra []");
+}
+
+#[test]
+fn what_runs_on_the_node_already_is_a_proof() {
+    assert_eq!(proof_of_b(&WEB.replace("1: a", "1: b"), &["a", "c"]), "web runs");
+    let with_clone = format!("{WEB}{}", database("Stateful"));
+    assert_eq!(proof_of_b(&with_clone, &["c"]), "dbs runs");
+    assert_eq!(proof_of_b(&with_clone, &["a", "c"]), "move web, ban None, extra []");
+}
+
+#[test]
+fn a_trial_overcomes_a_preference_but_no_ban() {
+    assert_eq!(proof_of_b(&WEB.replace("1:", "inf:"), &["a"]), r#"move web, ban Some("a"), extra []"#);
+    assert_eq!(proof_of_b(&format!("{WEB}location never web -inf: b\n"), &["a"]), "impossible");
+}
+
+#[test]
+fn a_node_that_can_run_nothing_passes_the_trial_on() {
+    let (cib, nodes) = (running(&format!("{WEB}location never web -inf: b\n")), &NODES.map(str::to_owned));
+    let request = Request { nodes, last: None, premises: &Premises::default(), measurements: &[] };
+    let trial = expected_trial(&cib, &settings(), request, &plan(&cib, &settings(), request));
+    assert_eq!(trial.map(|trial| trial.node).as_deref(), Some("c"));
+}

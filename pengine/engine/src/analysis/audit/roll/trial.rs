@@ -31,13 +31,13 @@ pub(super) struct Trials<'t> {
 
 /// A cluster at rest.
 pub(super) struct State {
-    cib: Cib,
+    pub cib: Cib,
     cluster: Cluster,
     locks: Locks,
     pub survey: Survey,
 }
 
-/// What a change of one node's standby leads to.
+/// What a change leads to.
 struct Trial {
     outcome: Outcome,
     state: State,
@@ -74,6 +74,18 @@ impl<'t> Trials<'t> {
     fn set_standby(&mut self, before: &State, node: &str, value: Option<&str>) -> Trial {
         let mut cib = before.cib.clone();
         set_attribute(&mut cib, &before.cluster, node, STANDBY, value);
+        self.follow(before, cib)
+    }
+
+    /// What another configuration comes to. None if the cluster doesn't come to rest.
+    pub fn reconfigure(&mut self, before: &State, cib: Cib) -> Option<(Survey, Vec<Interruption>)> {
+        let own = std::mem::replace(&mut self.configuration, Configuration::read(&cib, self.settings));
+        let Trial { state, interruptions, is_settled, .. } = self.follow(before, cib);
+        self.configuration = own;
+        is_settled.then_some((state.survey, interruptions))
+    }
+
+    fn follow(&mut self, before: &State, cib: Cib) -> Trial {
         let first_plan = decide(&cib, self.settings, Policy::Careful);
         // Otherwise the agents would bring back the scores of an earlier state.
         self.environment.agents.come_to_rest(&first_plan.run.cluster);
