@@ -3,9 +3,12 @@
 
 mod builder;
 mod changes;
+mod cold_starts;
 mod costs;
 mod drains;
+mod failed_probes;
 mod fleet;
+mod held_stops;
 mod jobs;
 mod lives;
 mod members;

@@ -13,7 +13,7 @@ use crate::model::{Cluster, Diagnostic, NodeId, OwnScores, Precautions, Resource
 use crate::place::{self, node_criteria};
 use crate::plan::ordering::{self, implicit};
 use crate::plan::selection::{self, inputs::Selection};
-use crate::plan::{actions_without_node, collective, configuration_changes, node_actions, probe, remote};
+use crate::plan::{actions_without_node, collective, configuration_changes, node_actions, precautions, probe, remote};
 use crate::read::{constraints, resources, status};
 use crate::transition::{self, DotOptions, Transition};
 pub(crate) use configuration::Configuration;
@@ -139,12 +139,17 @@ impl<'c> Placement<'c> {
         probe::create_all(&mut run);
         collective::clear_removed_fail_counts(&mut run);
         collective::create_all(&mut run);
+        precautions::create_stray_stops(&mut run);
         // Actions on remote nodes wait for the node's connection, so both must exist.
         remote::order_all(&mut run);
         // The phases above may have requested fencing. It is ordered with all that happens on the node.
         node_actions::create_all(&mut run);
+        precautions::order_starts_after_strays(&mut run);
+        precautions::block_held_stops(&mut run);
         // Now every action and every ordering exists: each action learns what the others mean for it.
         ordering::settle(&mut run);
+        // This follows the relations between the other stops, which exist only now.
+        precautions::order_stray_stops(&mut run);
         Planned { run }
     }
 }

@@ -2,7 +2,7 @@
 
 use pengine::explain::{Change, Measure, SettingPlace};
 use pengine::fencing::WatchdogObstacle;
-use pengine::wanted::{Hindrance, Restraint, Shortfall};
+use pengine::wanted::{AwaitedPrimary, Hindrance, Restraint, Shortfall};
 use serde::{Deserialize, Serialize};
 
 /// The transient attribute by which people request the fencing of a node.
@@ -82,6 +82,8 @@ pub enum Remedy {
     AddFenceDevice {
         node: String,
     },
+    /// Start the node of the last primary, or give up its data. Only a person can weigh that, so it is no measure.
+    StartOrGiveUp(AwaitedPrimary),
     RepairAlert,
     RepairWatchdog(WatchdogObstacle),
     /// The words of a daemon of another version.
@@ -130,6 +132,7 @@ impl Remedy {
             Hindrance::NoNode | Hindrance::Ordering | Hindrance::Postponed => {
                 Self::Explain { resource: shortfall.resource.clone() }
             }
+            Hindrance::LastPrimary(awaited) => Self::StartOrGiveUp(awaited.clone()),
             Hindrance::PendingNodes(nodes) => Self::StartOrUnlist { node: nodes.first()?.clone() },
             Hindrance::Fencing(_) | Hindrance::AwaitedDaemons(_) | Hindrance::NoQuorum | Hindrance::NoFenceDevice => return None,
         })

@@ -360,6 +360,7 @@ pub fn hindrance_text(resource: &str, hindrance: &Hindrance) -> String {
         Hindrance::NoNode => String::new(),
         Hindrance::NoPromotionScore(of) if of == resource => "its agent has set no promotion score".to_owned(),
         Hindrance::NoPromotionScore(of) => format!("it needs the primary of {of}, whose agent has set no promotion score"),
+        Hindrance::LastPrimary(awaited) => awaited.to_string(),
         Hindrance::Awaits(other) => format!("it waits for {other}, which does not run"),
         Hindrance::Held(_, Restraint::NodeMaintenance(node)) if node == resource => {
             format!("the cluster doesn't connect to {node} while that node is in maintenance")
@@ -406,6 +407,7 @@ impl fmt::Display for Remedy {
                 let ban = pengine_command(&["configure", "location", &id, resource, "resource-discovery=never", "-inf:", node]);
                 format!("run '{ban}', boot {node}, repair {resource} there, and then delete that constraint")
             }
+            Self::StartOrGiveUp(awaited) => awaited.advice(),
             Self::ShowTickets => pengine_command(&["ticket", "list"]),
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or remove the node from corosync's node list"),

@@ -39,6 +39,21 @@ pub fn ensure_action_as(
     action
 }
 
+/// Creates a required stop that is neither among the actions of its resource, nor found by its key.
+pub fn create_unlisted_stop(run: &mut SchedulerState<'_>, resource: ResourceId, node: NodeId) -> ActionId {
+    let key = ActionKey::once(Task::Stop);
+    let operation = Some(operation_settings(run, resource, key, Task::Stop));
+    let stop = Action {
+        operation,
+        optional: false,
+        has_own_parameters: true,
+        ..Action::new(Some(resource), Some(node), key, Task::Stop)
+    };
+    let id = run.plan.graph.add_node(stop);
+    update_runnable(run, resource, id);
+    id
+}
+
 fn create_action(
     run: &mut SchedulerState<'_>,
     resource: ResourceId,

@@ -6,7 +6,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use smol_str::SmolStr;
 
 use crate::cib::{Cib, ElementId, ElementRef};
-use crate::model::{DigestCache, KnownHistory, NodeId, ResourceId};
+use crate::model::{ActionId, DigestCache, KnownHistory, NodeId, ResourceId};
 
 /// Results of reading the histories that later phases or outputs need.
 #[derive(Debug, Clone, Default)]
@@ -19,6 +19,10 @@ pub struct HistoryNotes<'c> {
     pub expiring: Vec<ResourceId>,
     /// A failed stop was forgotten only because it has expired.
     pub has_forgotten_stop: bool,
+    /// The failed probes that still have consequences.
+    pub failed_probes: Vec<FailedProbe>,
+    /// The places where a careful decision stops a resource without touching it elsewhere.
+    pub strays: Vec<Stray>,
     /// Expired failed monitors. They are rescheduled as if their parameters had changed (HIST-36).
     pub forced_restart_digest: FxHashSet<ElementId>,
     /// The active resources whose parameters differ from those of an entry.
@@ -31,6 +35,33 @@ pub struct HistoryNotes<'c> {
     pub digests: DigestCache,
     /// Look-up tables for reading the histories.
     pub caches: HistoryCaches<'c>,
+}
+
+impl HistoryNotes<'_> {
+    /// Whether a resource counts as active on a node only because its probe has failed there.
+    pub fn is_unsettled_after_probe(&self, resource: ResourceId, node: NodeId) -> bool {
+        self.caches.unsettled_probes.contains(&(resource, node))
+    }
+}
+
+/// A probe that has failed.
+#[derive(Debug, Clone, Copy)]
+pub struct FailedProbe {
+    pub resource: ResourceId,
+    pub node: NodeId,
+    /// No later operation has shown whether the resource runs there.
+    pub is_unsettled: bool,
+    /// Its result, or its `on-fail`, keeps the resource off all nodes.
+    pub bans_everywhere: bool,
+}
+
+/// A copy of a resource that may run on a node, because its probe has failed there. The resource is active elsewhere.
+#[derive(Debug, Clone, Copy)]
+pub struct Stray {
+    pub resource: ResourceId,
+    pub node: NodeId,
+    /// The action that stops it. There is none if the node is fenced, or the resource is not managed.
+    pub stop: Option<ActionId>,
 }
 
 /// An entry in the list of failed operations.
@@ -66,6 +97,8 @@ pub struct HistoryCaches<'c> {
     pub index: Option<Arc<HistoryIndex<'c>>>,
     /// The operation keys that are already in the list of failed operations.
     pub failed_keys: FxHashSet<(NodeId, &'c str)>,
+    /// The places of the failed probes that are unsettled.
+    pub unsettled_probes: FxHashSet<(ResourceId, NodeId)>,
     /// The node attributes about failures.
     pub failures: FxHashMap<NodeId, Arc<FailureAttributes>>,
     /// The instances of an anonymous clone that are active on a node or have a pending action there, sorted.

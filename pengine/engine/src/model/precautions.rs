@@ -26,6 +26,14 @@ pub struct Precautions {
     pub pins: BTreeMap<String, Pin>,
     /// The primitives that are left alone, because a live migration was refused.
     pub unmovable: BTreeSet<String>,
+    /// The nodes where a failed probe counts against that node alone.
+    pub contained_probes: Places,
+    /// Those of them that are read apart from the node where the resource is active, by the id of the instance.
+    pub strays: Places,
+    /// For the ids of some instances and their nodes, the instance that the cluster leaves alone, and that keeps them from stopping.
+    pub held_stops: BTreeMap<(String, String), String>,
+    /// The nodes that had the last primaries before a cold start, and that promotions wait for.
+    pub awaited_primaries: Places,
 }
 
 /// Bans a resource from all nodes but some.
@@ -72,6 +80,8 @@ pub enum BanReason {
     ArrivingPartner,
     /// Its live migration there was refused.
     RefusedMigration,
+    /// After a cold start, the node of its last primary has not joined yet.
+    ColdStart,
 }
 
 /// A primary that stays, and the resource that holds it.
@@ -111,6 +121,14 @@ impl Precautions {
         self.pins.get(primitive).is_some_and(|pin| pin.reason == PinReason::Migrating)
     }
 
+    /// The same precautions with these holds, and with the bans of their rivals.
+    pub fn holding(mut self, holds: Vec<Hold>) -> Self {
+        for (primitive, node) in holds.iter().flat_map(|hold| &hold.rivals) {
+            self.bans.entry(BanReason::HeldPrimary).or_default().entry(primitive.clone()).or_default().insert(node.clone());
+        }
+        Self { holds, ..self }
+    }
+
     /// The same precautions with further bans.
     pub fn banning(mut self, reason: BanReason, places: Places) -> Self {
         if !places.is_empty() {
@@ -123,7 +141,7 @@ impl Precautions {
 impl BanReason {
     /// The role that is banned. None means all roles.
     pub fn role(self) -> Option<Role> {
-        matches!(self, Self::FailedPromotion | Self::HeldPrimary).then_some(Role::Promoted)
+        matches!(self, Self::FailedPromotion | Self::HeldPrimary | Self::ColdStart).then_some(Role::Promoted)
     }
 
     /// What lists of scores show in place of a constraint's id.
@@ -136,6 +154,7 @@ impl BanReason {
             Self::Pinned => "pengine:placement",
             Self::ArrivingPartner => "pengine:arriving-partner",
             Self::RefusedMigration => "pengine:refused-migration",
+            Self::ColdStart => "pengine:cold-start",
         }
     }
 
@@ -149,6 +168,7 @@ impl BanReason {
             Self::Pinned,
             Self::ArrivingPartner,
             Self::RefusedMigration,
+            Self::ColdStart,
         ];
         all.into_iter().find(|reason| reason.label() == id).or_else(|| Self::of_old_id(id))
     }

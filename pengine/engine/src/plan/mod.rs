@@ -8,6 +8,7 @@ pub mod migration;
 pub mod node_actions;
 pub mod notify;
 pub mod ordering;
+pub mod precautions;
 pub mod primitive;
 pub mod probe;
 pub mod recurring;

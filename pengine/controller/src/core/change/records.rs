@@ -1,7 +1,7 @@
 //! The names of the node attributes in which the cluster keeps its own records. No client may change them (ATTR-15).
 
 use pengine::cib::xml_id;
-use pengine::record::{AWAITED_DAEMON, FAILED_FENCING, REFUSED_MIGRATION};
+use pengine::record::{AWAITED_DAEMON, COLD_START, FAILED_FENCING, REFUSED_MIGRATION};
 
 /// How the attributes with the incidents that were reported begin. The id of the recipient follows.
 pub const INCIDENTS: &str = "incidents-";
@@ -15,7 +15,8 @@ pub(in crate::core) const PAUSED_CONNECTION: &str = "#connection-paused-on";
 /// Whether a transient attribute of this name is one of the records, or would take the place of one.
 #[must_use]
 pub fn is_own_record(name: &str) -> bool {
-    let records = [INCIDENTS, FAILED_ALERT, WATCHDOG, PAUSED_CONNECTION, FAILED_FENCING, AWAITED_DAEMON, REFUSED_MIGRATION];
+    let records =
+        [INCIDENTS, FAILED_ALERT, WATCHDOG, PAUSED_CONNECTION, FAILED_FENCING, AWAITED_DAEMON, REFUSED_MIGRATION, COLD_START];
     records.into_iter().any(|record| begins_like(name, record))
 }
 

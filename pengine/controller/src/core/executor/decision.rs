@@ -12,6 +12,7 @@ use super::actions::cancel_unwanted_delayed;
 use super::due_restarts::review_due_restarts;
 use super::failure_counts::clears_that_hide_failures;
 use super::independence::{BusyResource, independent_part, without_uncounted_room};
+use super::last_primaries::{Primaries, mark_cold_starts, note_primaries};
 use super::migrations::{end_rebalance, give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
 use super::notifications::note_owed_notifications;
 use super::shutdown::allow_shutdowns;
@@ -47,6 +48,7 @@ struct Decision {
     has_unmanaged_resources: bool,
     /// Another decision has to follow its transition.
     is_provisional: bool,
+    database_primaries: Primaries,
     warnings: Vec<String>,
     /// Why nodes must be fenced, by name.
     fence_reasons: BTreeMap<String, String>,
@@ -67,6 +69,7 @@ impl Decision {
             has_removed_resources: schedule.has_removed_resources(),
             has_unmanaged_resources: schedule.has_unmanaged_resources(),
             is_provisional: schedule.is_provisional(),
+            database_primaries: schedule.database_primaries(),
             warnings: diagnostics.map(ToString::to_string).collect(),
             fence_reasons: fence_reasons.collect(),
         }
@@ -90,11 +93,13 @@ impl Executor {
         let next_retry = retry_left_nodes(context);
         forget_removed(context);
         review_due_restarts(context);
+        mark_cold_starts(context);
         self.compare_demoted_instances(context);
         let (decision, changed) = self.ask_engine(context);
         let mut whole = without_harmful_steps(context, without_unfencing_cycles(decision.plan));
         context.counters.decisions += 1;
         self.manages_all = !decision.has_unmanaged_resources;
+        note_primaries(context, decision.database_primaries);
         publish_warnings(context, decision.warnings);
         self.plan_next_check(context, decision.next_check.into_iter().chain(next_retry).min());
         cancel_unwanted_delayed(context, &whole);
@@ -136,7 +141,7 @@ impl Executor {
             self.timer.request(context.now, 0, "the probes that had to run first have finished");
         }
         if decision.is_provisional {
-            self.timer.request(context.now, 0, "the live migrations that had to come first have ended");
+            self.timer.request(context.now, 0, "the actions that had to come first have ended");
         }
         let number = self.transitions.count() + 1;
         keep_input(context, number, changed.as_ref(), &probing);

@@ -8,6 +8,7 @@ pub(super) mod demotions;
 mod due_restarts;
 pub(super) mod failure_counts;
 mod independence;
+mod last_primaries;
 mod migrations;
 pub(super) mod notifications;
 mod refusals;

@@ -5,6 +5,7 @@ use pengine_control::Happening;
 
 use super::demotions::record_as_starts;
 use super::due_restarts;
+use super::last_primaries::note_promotion;
 use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
 use super::refusals::note_refusal;
@@ -194,6 +195,7 @@ impl Executor {
             doubt_unfencing(context, &operation.node);
         }
         note_arrival(context, &operation, &result);
+        note_promotion(context, &operation, &result);
         forget_finished_migrations(context, &operation, &result);
         follow_result(context, &operation, &result);
         let silent_launcher = launcher_to_restart(context, &operation, &result);

@@ -33,30 +33,46 @@ pub(super) fn holds(cluster: &Cluster, demoted: &BTreeMap<String, BTreeSet<Strin
         let mut above =
             reach(&needed_by, dependents).into_iter().filter(|&top| top != clone).flat_map(|top| on_node(cluster, top, node));
         let dependent = above.find(|&leaf| !cluster[leaf].managed)?;
-        let needed = reach(&needs, &[cluster.top_of(dependent)]);
-        let clones = || needed.iter().copied().filter(|&top| cluster[top].is_clone());
-        let names = |tops: &mut dyn Iterator<Item = ResourceId>| {
-            let parts = tops.flat_map(|top| cluster.tree_of(top));
-            parts.filter(|&part| cluster[part].managed).map(|part| cluster[part].xml_id.clone()).collect()
-        };
-        needed.iter().all(|&top| may_stay(cluster, top, node)).then(|| Hold {
-            primary: cluster[clone].id.clone(),
-            node: cluster[node].name.clone(),
-            dependent: cluster[dependent].xml_id.clone(),
-            is_blocked: cluster[dependent].blocked,
-            left_alone: names(&mut needed.iter().copied()),
-            cloned: names(&mut clones()),
-            rivals: clones().filter(|&top| cluster[top].promotable).flat_map(|top| rivals(cluster, top)).collect(),
-        })
+        hold_with(cluster, clone, node, dependent, &reach(&needs, &[cluster.top_of(dependent)]))
     };
     let mut found = Vec::new();
     for (&clone, dependents) in &promoted_for {
         let names = cluster.leaves(clone).into_iter().filter_map(|leaf| demoted.get(&cluster[leaf].xml_id)).flatten();
         let nodes: BTreeSet<NodeId> = names.filter_map(|name| cluster.node_named(name)).collect();
-        let stays = |&node: &NodeId| cluster[node].online && !cluster[node].unclean && !cluster[node].shutting_down;
-        found.extend(nodes.into_iter().filter(stays).filter_map(|node| hold(clone, dependents, node)));
+        found.extend(nodes.into_iter().filter_map(|node| hold(clone, dependents, node)));
     }
     found
+}
+
+/// The hold of a single primary, which a dependent needs by an order.
+pub(super) fn of_instance(cluster: &Cluster, leaf: ResourceId, node: NodeId, dependent: ResourceId) -> Option<Hold> {
+    let clone = Some(cluster.top_of(leaf)).filter(|_| cluster.has_quorum)?;
+    hold_with(cluster, clone, node, dependent, &BTreeSet::from([clone]))
+}
+
+/// The hold that leaves these outermost resources alone, if all of them may stay on the node.
+fn hold_with(
+    cluster: &Cluster,
+    clone: ResourceId,
+    node: NodeId,
+    dependent: ResourceId,
+    needed: &BTreeSet<ResourceId>,
+) -> Option<Hold> {
+    let clones = || needed.iter().copied().filter(|&top| cluster[top].is_clone());
+    let names = |tops: &mut dyn Iterator<Item = ResourceId>| {
+        let parts = tops.flat_map(|top| cluster.tree_of(top));
+        parts.filter(|&part| cluster[part].managed).map(|part| cluster[part].xml_id.clone()).collect()
+    };
+    let node_stays = cluster[node].online && !cluster[node].unclean && !cluster[node].shutting_down;
+    (node_stays && needed.iter().all(|&top| may_stay(cluster, top, node))).then(|| Hold {
+        primary: cluster[clone].id.clone(),
+        node: cluster[node].name.clone(),
+        dependent: cluster[dependent].xml_id.clone(),
+        is_blocked: cluster[dependent].blocked,
+        left_alone: names(&mut needed.iter().copied()),
+        cloned: names(&mut clones()),
+        rivals: clones().filter(|&top| cluster[top].promotable).flat_map(|top| rivals(cluster, top)).collect(),
+    })
 }
 
 /// The resources that a user has moved, but that stay on a node with an unmanaged primitive. Each comes with that node and primitive.
@@ -106,10 +122,14 @@ fn on_node(cluster: &Cluster, top: ResourceId, node: NodeId) -> impl Iterator<It
 
 /// A failure must be recovered, and another site may have a ticket that this one lacks.
 fn may_stay(cluster: &Cluster, top: ResourceId, node: NodeId) -> bool {
+    has_tickets(cluster, top) && on_node(cluster, top, node).all(|leaf| !cluster[leaf].failed || !cluster[leaf].managed)
+}
+
+/// Whether this site holds all tickets that a resource or its parts need.
+pub(super) fn has_tickets(cluster: &Cluster, top: ResourceId) -> bool {
     let uses = cluster.tree_of(top).into_iter().flat_map(|part| &cluster[part].tickets);
     let mut tickets = uses.filter_map(|&id| cluster.tickets.get(cluster[id].ticket));
     tickets.all(|ticket| ticket.granted && !ticket.standby)
-        && on_node(cluster, top, node).all(|leaf| !cluster[leaf].failed || !cluster[leaf].managed)
 }
 
 /// These resources, and all that links lead to.

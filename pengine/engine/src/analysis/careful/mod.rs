@@ -5,11 +5,14 @@
 
 mod arrivals;
 mod blocked_instances;
+mod failed_probes;
 mod failed_promotions;
 mod failed_stops;
 mod fencing_first;
 pub(crate) mod held_primaries;
+mod held_stops;
 mod idle_remotes;
+mod last_primaries;
 mod migrations;
 mod placement;
 mod plan;
@@ -121,13 +124,16 @@ impl<'c> Schedule<'c> {
         // Each builds on those before it. What can't move has to be known before anything is placed around it.
         let precautions = [
             Self::with_repeated_stops,
+            Self::with_contained_probes,
             Self::with_bans,
+            Self::with_awaited_primaries,
             Self::with_kept_primaries,
             Self::with_refusals,
             Self::with_completed_migrations,
             Self::repaired,
             Self::with_detours,
             Self::rebalanced,
+            Self::with_held_stops,
         ];
         precautions.into_iter().fold(None, |revised, precaution| precaution(revised.as_ref().unwrap_or(self)).or(revised))
     }
@@ -165,6 +171,7 @@ impl<'c> Schedule<'c> {
     pub fn is_provisional(&self) -> bool {
         let mut reasons = self.run.precautions.pins.values().map(|pin| &pin.reason);
         reasons.any(|reason| matches!(reason, PinReason::Migrating | PinReason::Detour(_) | PinReason::Rebalance))
+            || self.run.history.strays.iter().any(|stray| stray.stop.is_some_and(|stop| self.is_in_transition(stop)))
     }
 
     /// Whether the careful policy could decide otherwise. This needs no other plan, so it also works for an excerpt.
@@ -173,7 +180,10 @@ impl<'c> Schedule<'c> {
         let has_primaries = cluster.resources.iter().any(|(_, resource)| resource.promotable);
         let may_keep = || may_keep_primary(self.run.cib, cluster) && !self.all_steps().places_of(Verb::Demote).is_empty();
         (has_primaries && (may_keep() || !second_primaries::nodes(cluster).is_empty()))
+            || (has_primaries && !last_primaries::awaited(cluster).is_empty())
             || self.run.history.has_forgotten_stop
+            || failed_probes::has_any(&self.run)
+            || held_stops::has_any(&self.run)
             || !blocked_instances::started_again(cluster).is_empty()
             || !idle_remotes::all(self.run.cib, cluster).is_empty()
             || refusals::has_any(cluster)
@@ -190,13 +200,9 @@ impl<'c> Schedule<'c> {
         let mut demoted = plan.places_of(Verb::Demote);
         demoted.retain(|primitive, _| !passed_over.contains_key(primitive) || still_demoted.contains_key(primitive));
         let holds = held_primaries::holds(cluster, &demoted);
-        let mut rivals = self.run.precautions.bans.get(&BanReason::HeldPrimary).cloned().unwrap_or_default();
-        for (primitive, node) in holds.iter().flat_map(|hold| &hold.rivals) {
-            rivals.entry(primitive.clone()).or_default().insert(node.clone());
-        }
-        let precautions = Precautions { holds, first_nodes: surplus_primaries::nodes(cluster), ..self.run.precautions.clone() }
+        let precautions = Precautions { first_nodes: surplus_primaries::nodes(cluster), ..self.run.precautions.clone() }
             .banning(BanReason::FailedPromotion, passed_over)
-            .banning(BanReason::HeldPrimary, rivals);
+            .holding(holds);
         (precautions != self.run.precautions).then(|| self.again_with(precautions))
     }
 

@@ -90,6 +90,13 @@ pub fn remembers_failures(attribute: &str, resource: &str) -> bool {
 #[doc(hidden)]
 pub const REFUSED_MIGRATION: &str = "#migration-refused-";
 
+/// How the transient attribute begins that says that a database has had no primary since the cluster started. Its primitive follows.
+pub const COLD_START: &str = "#cold-start-";
+
+/// How the permanent attribute of the node with the last primary of a database ends. It begins with the primitive, as the records of
+/// agents do, so a loaded configuration doesn't change it.
+pub const LAST_PRIMARY: &str = "-last-primary";
+
 #[cfg(test)]
 mod tests {
     use super::*;

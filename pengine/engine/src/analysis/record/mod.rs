@@ -23,7 +23,7 @@ pub(crate) use entry::LAST_ENTRY;
 #[doc(hidden)]
 pub use entry::{Entry, has_failed_stop, has_healed_failure, last_entry};
 #[doc(hidden)]
-pub use failure::{AWAITED_DAEMON, FAILED_FENCING, nodes_with_attribute};
+pub use failure::{AWAITED_DAEMON, COLD_START, FAILED_FENCING, LAST_PRIMARY, nodes_with_attribute};
 pub use failure::{Failure, REFUSED_MIGRATION, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
 pub(crate) use outcome::OWN_ORIGIN;

@@ -3,7 +3,7 @@
 use crate::base::number_text::digits;
 use crate::cib::FEATURE_SET;
 use crate::model::Role;
-use crate::read::history::entry::{STILL_PROMOTED, is_still_promoted};
+use crate::read::history::entry::{AFTER_FAILED_PROBE, STILL_PROMOTED, follows_failed_probe, is_still_promoted};
 
 use super::{Entry, HistoryId, LAST_ENTRY, OUTDATED, StatusSection, last_failure_entry};
 
@@ -122,6 +122,15 @@ impl Outcome<'_> {
                 .is_some_and(|last| is_failed_demotion(last) || is_still_promoted(last.element()))
     }
 
+    /// Whether this is a failed stop on a node where nothing but a failed probe suggests that the resource runs (NODE-81).
+    fn replaces_failed_probe(&self, section: &StatusSection<'_>, history: HistoryId) -> bool {
+        self.failed
+            && self.operation == "stop"
+            && self.origin == OWN_ORIGIN
+            && Entry::last_in(section.history_element(history))
+                .is_some_and(|last| last.is_probe() && last.has_failed() || follows_failed_probe(last.element()))
+    }
+
     /// Records that the operation has begun. The entry has the operation's key as its id, so the last result stays beside it, and
     /// tells what runs until this one comes.
     #[doc(hidden)]
@@ -201,6 +210,7 @@ impl Outcome<'_> {
             ("op-secure-params", secure_list.as_deref()),
             ("op-secure-digest", self.secure.as_ref().map(|secure| secure.digest.as_str())),
             (STILL_PROMOTED, stays_promoted.then_some(&*call)),
+            (AFTER_FAILED_PROBE, self.replaces_failed_probe(section, history).then_some(&*call)),
         ];
         for id in self.entry_ids() {
             section.write_entry(history, &id, values.iter().filter_map(|&(name, value)| Some((name, value?))));

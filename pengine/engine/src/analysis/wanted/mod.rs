@@ -2,6 +2,7 @@
 //!
 //! Other crates don't interpret a configuration themselves, because templates, defaults, rules and references decide what it means.
 
+mod awaited_primary;
 mod configuration;
 mod needs;
 mod progress;
@@ -9,6 +10,7 @@ mod restraint;
 mod search;
 mod shortfall;
 
+pub use awaited_primary::AwaitedPrimary;
 pub use configuration::{ConfigurationView, PrimitiveView, TicketNeed};
 pub(crate) use configuration::{ban_before_failure, condition_of_cleanup};
 pub use progress::Circumstances;

@@ -7,7 +7,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use super::needs::{Need, Needs, switched_off};
 use super::progress::Progress;
-use super::{Circumstances, Hindrance, Restraint, Shortfall, Wanted};
+use super::{AwaitedPrimary, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
 use crate::analysis::careful::Policy;
 use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::left_alone::LeftAlone;
@@ -153,7 +153,10 @@ impl<'s, 'c> Search<'s, 'c> {
         let excused = needs.with_dependents([switched_off(run), coming].concat());
         missing.retain(|(need, _)| !excused.contains(need));
         let mut inherited = FxHashMap::default();
-        for (need, found) in missing.iter().filter(|(_, found)| matches!(found.hindrance, Hindrance::NoPromotionScore(_))) {
+        for (need, found) in missing
+            .iter()
+            .filter(|(_, found)| matches!(found.hindrance, Hindrance::NoPromotionScore(_) | Hindrance::LastPrimary(_)))
+        {
             inherited.extend(needs.with_dependents(vec![*need]).into_iter().map(|need| (need, found.hindrance.clone())));
         }
         let with_root_cause = |(need, found): (Need<'s>, Shortfall)| match inherited.remove(&need) {
@@ -193,10 +196,15 @@ impl<'s, 'c> Search<'s, 'c> {
         if instances.iter().any(|&id| self.progress.hindrance(id, Task::Start).is_none()) {
             return None;
         }
+        let awaited = instances.first().and_then(|&id| AwaitedPrimary::of(run, id));
         let has_score = |&id: &ResourceId| run[id].active_on.iter().any(|&node| agent_score(run, id, node).is_some());
         let chosen = instances.iter().copied().filter(|&id| run[id].managed && run[id].next_role == Role::Promoted);
         self.common_hindrance(chosen, Task::Promote, || match self.why_none_is_chosen(name, instances) {
-            Hindrance::NoNode if !instances.iter().any(has_score) => Hindrance::NoPromotionScore(name.to_owned()),
+            Hindrance::NoNode => match awaited {
+                Some(awaited) => Hindrance::LastPrimary(awaited),
+                None if instances.iter().any(has_score) => Hindrance::NoNode,
+                None => Hindrance::NoPromotionScore(name.to_owned()),
+            },
             hindrance => hindrance,
         })
     }
@@ -324,7 +332,10 @@ fn without_ticket(run: &SchedulerState<'_>) -> BTreeSet<String> {
 
 fn unmoved(run: &SchedulerState<'_>) -> Vec<(String, String)> {
     let (cluster, mut found) = (&run.cluster, Vec::new());
-    for (_, location) in cluster.locations.iter().filter(|(_, location)| MoveKind::of_id(&location.id).is_some()) {
+    // A move that a resource holds up is a shortfall, which names that resource.
+    let held: BTreeSet<ResourceId> = held_moves(cluster).into_iter().map(|(resource, ..)| resource).collect();
+    let moves = cluster.locations.iter().filter(|(_, at)| MoveKind::of_id(&at.id).is_some() && !held.contains(&at.resource));
+    for (_, location) in moves {
         let Some(&leaf) = cluster.leaves(location.resource).first().filter(|&&leaf| cluster.is_single(leaf) && run[leaf].managed)
         else {
             continue;

@@ -1,6 +1,6 @@
 //! A difference between what is wanted and what is, as a value.
 
-use super::Restraint;
+use super::{AwaitedPrimary, Restraint};
 use crate::analysis::left_alone::Objection;
 
 /// Something that should happen to a resource, while no action that can run is on its way.
@@ -49,6 +49,8 @@ pub enum Hindrance {
     NoNode,
     /// The agent of this primitive has set no promotion score.
     NoPromotionScore(String),
+    /// After a cold start, a database waits for its last primary.
+    LastPrimary(AwaitedPrimary),
     /// This primitive has to start first, and has no node.
     Awaits(String),
     /// The cluster doesn't start or stop this primitive. It may be the resource itself.
@@ -81,6 +83,6 @@ impl Hindrance {
     /// Whether it follows from the placement of resources. The others keep the cluster from acting on that placement.
     #[must_use]
     pub fn is_of_placement(&self) -> bool {
-        matches!(self, Self::NoNode | Self::NoPromotionScore(_) | Self::Awaits(_))
+        matches!(self, Self::NoNode | Self::NoPromotionScore(_) | Self::LastPrimary(_) | Self::Awaits(_))
     }
 }

@@ -38,7 +38,7 @@ impl HistoryReader<'_, '_> {
 
     /// Records that the resource's state on the node is known. One instance's history is enough for a whole anonymous clone
     /// (HIST-51).
-    fn mark_known(&mut self) {
+    pub(super) fn mark_known(&mut self) {
         let mut at = Some(self.id);
         while let Some(id) = at {
             self.run[id].known_on.insert(self.node);
@@ -48,7 +48,7 @@ impl HistoryReader<'_, '_> {
 
     /// Fences an offline node that the resource was active on. Fencing of a remote node is revoked if its connection recovers
     /// (HIST-52).
-    fn fence_offline_node(&mut self) {
+    pub(super) fn fence_offline_node(&mut self) {
         let active = FenceReason::ActiveThere(self.id);
         if self.run.cluster.is_guest(self.node) {
             self.must_stop();
@@ -65,7 +65,7 @@ impl HistoryReader<'_, '_> {
     }
 
     /// Carries out the response to a failure (HIST-54).
-    fn apply_response(&mut self, response: OnFail, known_active: bool) {
+    pub(super) fn apply_response(&mut self, response: OnFail, known_active: bool) {
         match response {
             OnFail::Ignore => {}
             OnFail::Demote => {

@@ -94,6 +94,14 @@ pub(crate) fn is_still_promoted(entry: ElementRef<'_>) -> bool {
     entry.attr(STILL_PROMOTED).is_some_and(|call| entry.attr("call-id") == Some(call))
 }
 
+/// The same kind of mark for a failed stop that has replaced a failed probe in the history.
+pub(crate) const AFTER_FAILED_PROBE: &str = "pengine-after-failed-probe";
+
+/// Whether an entry has that mark.
+pub(crate) fn follows_failed_probe(entry: ElementRef<'_>) -> bool {
+    entry.attr(AFTER_FAILED_PROBE).is_some_and(|call| entry.attr("call-id") == Some(call))
+}
+
 impl<'c> HistoryEntry<'c> {
     /// Reads an `lrm_rsc_op`.
     pub fn read(element: ElementRef<'c>) -> Self {

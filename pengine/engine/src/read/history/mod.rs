@@ -23,6 +23,7 @@ pub mod plain_history;
 pub mod quiet_probe;
 pub mod reader;
 pub mod result;
+mod stray;
 
 use crate::cib::ElementRef;
 use crate::model::{NodeId, ResourceId, SchedulerState};

@@ -1,8 +1,8 @@
 //! Interprets one history entry: its result, and what that means for the resource's role (HIST sections 6 and 7).
 
 use crate::actions::{can_fence, operation_settings, role_after_failure};
-use crate::model::{ActionKey, Cause, OnFail, Role, Task};
-use crate::read::history::entry::{HistoryEntry, OperationStatus, exit, is_still_promoted};
+use crate::model::{ActionKey, Cause, FailedProbe, OnFail, Role, Task};
+use crate::read::history::entry::{HistoryEntry, OperationStatus, exit, follows_failed_probe, is_still_promoted};
 use crate::read::history::reader::{HistoryReader, ban_everywhere};
 use crate::read::history::result::{EntryResult, without_degradation};
 
@@ -71,6 +71,7 @@ impl<'c> HistoryReader<'_, 'c> {
         let Some(mut outcome) = OperationOutcome::of(self, entry) else { return };
         outcome.expired = self.expire(entry, &outcome);
         self.interpret(entry, &mut outcome);
+        self.follow_probe(entry, &outcome);
         if outcome.expired && self.finish_expired(entry, &outcome) {
             return;
         }
@@ -90,6 +91,25 @@ impl<'c> HistoryReader<'_, 'c> {
             }
             _ => self.fail(entry, &outcome),
         }
+    }
+
+    /// Follows whether a failed probe is all that is known about the resource on this node. A failed stop adds nothing to that.
+    fn follow_probe(&mut self, entry: &HistoryEntry<'c>, outcome: &OperationOutcome) {
+        let has_failed = !matches!(outcome.status, OperationStatus::Done | OperationStatus::Pending);
+        let is_probe = outcome.is_probe() && !outcome.expired;
+        if has_failed && (is_probe || follows_failed_probe(self.run.cib.element(entry.element))) {
+            let bans_everywhere =
+                outcome.status == OperationStatus::FatalError || self.configured_response(outcome) == OnFail::Stop;
+            self.failed_probe = Some(FailedProbe { resource: self.id, node: self.node, is_unsettled: true, bans_everywhere });
+        } else if let Some(probe) = &mut self.failed_probe {
+            probe.is_unsettled &= outcome.status == OperationStatus::Pending && outcome.task == Task::Stop;
+        }
+    }
+
+    /// Whether the entry that is being read belongs to a failed probe, and a precaution keeps its consequences on this node.
+    fn is_contained(&self) -> bool {
+        let nodes = self.run.precautions.contained_probes.get(&self.resource().xml_id);
+        self.failed_probe.is_some_and(|probe| probe.is_unsettled) && nodes.is_some_and(|nodes| nodes.contains(&self.node().name))
     }
 
     /// Interprets the exit code and the status (HIST-32).
@@ -272,9 +292,13 @@ impl<'c> HistoryReader<'_, 'c> {
             }
             return;
         }
-        self.apply_failure(entry, outcome, configured);
+        let is_contained = self.is_contained();
+        self.apply_failure(entry, outcome, if is_contained && configured == OnFail::Stop { OnFail::Restart } else { configured });
         match outcome.status {
             OperationStatus::HardError => self.ban(Some(self.node), Cause::HardError),
+            _ if is_contained && self.failed_probe.is_some_and(|probe| probe.bans_everywhere) => {
+                self.ban(Some(self.node), Cause::HardError);
+            }
             OperationStatus::FatalError => self.ban(None, Cause::FatalError),
             _ => {}
         }

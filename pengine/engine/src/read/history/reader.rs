@@ -4,8 +4,8 @@ use crate::actions::ensure_action;
 use crate::base::passes;
 use crate::cib::{ElementRef, Score, ms_to_seconds, parse_integer};
 use crate::model::{
-    ActionKey, AllowedNode, Cause, FailedOperation, HistoryIndex, KnownHistory, Node, NodeId, NodeTable, OnFail, Resource,
-    ResourceId, Role, SchedulerState, ShutdownLock, Task, add_score, replace_table,
+    ActionKey, AllowedNode, Cause, FailedOperation, FailedProbe, HistoryIndex, KnownHistory, Node, NodeId, NodeTable, OnFail,
+    Resource, ResourceId, Role, SchedulerState, ShutdownLock, Task, add_score, replace_table,
 };
 use crate::read::history::apply::make_stops_optional;
 use crate::read::history::entry::HistoryEntry;
@@ -25,6 +25,7 @@ pub(super) struct HistoryReader<'r, 'c> {
     /// The most severe response to failures that weren't cleared.
     pub response: OnFail,
     pub last_failure: Option<HistoryEntry<'c>>,
+    pub failed_probe: Option<FailedProbe>,
 }
 
 /// Reads an `lrm_resource`. Returns the resource that it belongs to (HIST-11, HIST-12).
@@ -52,12 +53,14 @@ pub(super) fn read_resource<'c>(run: &mut SchedulerState<'c>, node: NodeId, hist
         leave_inactive(run, node, id, requested_role(run, id).unwrap_or_default());
         return Some(id);
     }
-    let mut reader = HistoryReader { run, id, node, response: OnFail::Ignore, last_failure: None };
+    let mut reader = HistoryReader { run, id, node, response: OnFail::Ignore, last_failure: None, failed_probe: None };
     if reader.run.cluster.options.shutdown_lock {
         reader.read_lock(history);
     }
     if is_quiet {
         reader.finish(HistoryReader::read_quiet_probe);
+    } else if reader.run.precautions.strays.get(&reader.resource().id).is_some_and(|nodes| nodes.contains(&reader.node().name)) {
+        reader.read_stray(history);
     } else {
         reader.finish(|reader| {
             let entries = sorted_entries(history);
@@ -81,7 +84,7 @@ fn read_known(run: &mut SchedulerState<'_>, node: NodeId, history: ElementRef<'_
         KnownHistory::AsConfigured { resource, is_instance: false, .. } => resource,
         KnownHistory::AsConfigured { .. } => matching::attach_history(run, node, history.id()?)?,
     };
-    let mut reader = HistoryReader { run, id, node, response: OnFail::Ignore, last_failure: None };
+    let mut reader = HistoryReader { run, id, node, response: OnFail::Ignore, last_failure: None, failed_probe: None };
     reader.finish(|reader| {
         reader.resource_mut().role = Role::Started;
         reader.resource_mut().next_role = Role::Unknown;
@@ -111,10 +114,25 @@ impl<'c> HistoryReader<'_, 'c> {
     fn finish(&mut self, read_entries: impl FnOnce(&mut Self)) {
         let saved_role = std::mem::take(&mut self.resource_mut().role);
         read_entries(self);
+        self.note_failed_probe();
         self.apply();
         self.limit_next_role();
         let role = &mut self.resource_mut().role;
         *role = saved_role.max(*role);
+    }
+
+    /// Keeps a failed probe for the careful policy, which limits its consequences (NODE-81).
+    fn note_failed_probe(&mut self) {
+        let Some(mut probe) = self.failed_probe else { return };
+        probe.is_unsettled &= self.resource().role > Role::Stopped;
+        if probe.is_unsettled {
+            self.run.history.caches.unsettled_probes.insert((self.id, self.node));
+        }
+        if probe.is_unsettled || probe.bans_everywhere {
+            self.run.history.failed_probes.push(probe);
+            // No later excerpt may leave it out.
+            self.run.history.expiring.push(self.id);
+        }
     }
 
     /// What reading a quiet probe comes to.

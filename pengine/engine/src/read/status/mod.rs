@@ -7,6 +7,8 @@ pub mod tickets;
 
 use rustc_hash::FxHashMap;
 
+use std::collections::BTreeSet;
+
 use crate::actions::{ensure_action, request_fencing};
 use crate::cib::{ElementRef, NoQuorumPolicy, Score, is_true};
 use crate::model::{ActionKey, FenceReason, Node, NodeId, NodeMembership, NodeSet, Role, SchedulerState, Task};
@@ -99,6 +101,11 @@ fn read_histories(run: &mut SchedulerState<'_>) {
     let status = cib.section("status").into_iter();
     let states = status.flat_map(|status| status.children_named("node_state"));
     let mut waiting: Vec<_> = states.filter(|state| state.id().is_some() && state.attr("uname").is_some()).collect();
+    // An instance that only a failed probe suggests must not take the place of one that runs.
+    let last_nodes: BTreeSet<&str> = run.precautions.contained_probes.values().flatten().map(String::as_str).collect();
+    if !last_nodes.is_empty() {
+        waiting.sort_by_key(|state| state.attr("uname").is_some_and(|name| last_nodes.contains(name)));
+    }
     if !run.precautions.first_nodes.is_empty() {
         waiting.sort_by_key(|state| !state.attr("uname").is_some_and(|name| run.precautions.first_nodes.contains(name)));
     }

@@ -107,6 +107,9 @@ fn failed_text(count: Score, threshold: Score, failure: Option<&FailureNote>) ->
 }
 
 pub(super) fn location_text(by: &LocationNote) -> String {
+    if let Some(awaited) = &by.awaited {
+        return format!("{awaited}; {}", awaited.advice());
+    }
     match by.precaution {
         Some(reason) => precaution_text(reason).to_owned(),
         None => format!("the constraint {} gives it a score of {}{}{}", by.id, by.score, location_facts(by), location_origin(by)),

@@ -1,6 +1,7 @@
 //! The causes that a diagnosis can name, as values. The module `report` turns them into sentences.
 
 use super::super::{ActionNote, ContributionNote, NodeCondition, Part, PlacementLink};
+use crate::analysis::wanted::AwaitedPrimary;
 use crate::cib::Score;
 use crate::model::{BanReason, Pin, Role};
 
@@ -326,6 +327,9 @@ pub struct LocationNote {
     /// The choice that this ban carries out.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) pin: Option<Box<Pin>>,
+    /// The last primary that this ban waits for.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) awaited: Option<Box<AwaitedPrimary>>,
 }
 
 impl LocationNote {

@@ -5,6 +5,7 @@ use super::super::context::ExplainContext;
 use super::{AttributeTest, FailureNote, LocationNote, MainCause, Obstacle, PromotionNote, SettingNote, SettingPlace};
 use crate::analysis::careful::is_of_pengined;
 use crate::analysis::record::{Entry, remembers_failures};
+use crate::analysis::wanted::AwaitedPrimary;
 use crate::cib::{ElementRef, Score, other_option_name};
 use crate::model::{BanReason, Cause, FailedOperation, Hold, Location, NodeId, ResourceId, Role, Task, amount};
 use crate::place::promotion_score::agent_score;
@@ -185,6 +186,9 @@ impl ExplainContext<'_, '_> {
                 depends_on_time: false,
                 precaution,
                 pin: pin.cloned().map(Box::new),
+                awaited: AwaitedPrimary::of(self.run, location.resource)
+                    .filter(|_| precaution == Some(BanReason::ColdStart))
+                    .map(Box::new),
             };
         };
         let tests = constraint.descendants().filter_map(|at| {
@@ -205,6 +209,7 @@ impl ExplainContext<'_, '_> {
             depends_on_time: constraint.descendants().any(|at| at.name() == "date_expression"),
             precaution,
             pin: None,
+            awaited: None,
         }
     }
 
