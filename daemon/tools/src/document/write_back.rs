@@ -86,7 +86,15 @@ impl<'d> WriteBack<'d> {
         if present.to_xml() == self.original.to_xml() {
             return replace(cib, Some("configuration"), self.document);
         }
-        present.merge(&self.original, &configuration_of(self.document)?);
+        let edited = configuration_of(self.document)?;
+        present.merge(&self.original, &edited);
+        let lacks = Vec::from_iter(present.lacks_of_change(&self.original, &edited));
+        if !lacks.is_empty() {
+            return Err(ToolError::outdated(format_args!(
+                "nothing was changed, because somebody else has changed, moved or removed {} meanwhile. Repeat the command",
+                lacks.join(", ")
+            )));
+        }
         replace(cib, Some("configuration"), present.root())
     }
 }
@@ -95,4 +103,26 @@ pub(super) fn configuration_of(document: ElementRef<'_>) -> Result<EditableCib, 
     let configuration =
         document.child("configuration").ok_or_else(|| ToolError::no_such("the document has no <configuration>"))?;
     EditableCib::parse(&format!(r#"<cib validate-with="none">{}</cib>"#, write_xml(configuration))).map_err(ToolError::unusable)
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    fn cib(resources: &str) -> Cib {
+        Cib::parse(format!("<cib validate-with='none'><configuration><resources>{resources}</resources></configuration></cib>"))
+            .unwrap()
+    }
+
+    #[test]
+    fn an_edit_follows_its_resource_or_is_refused() {
+        let web = "<primitive id='web' type='Old'/>";
+        let (original, edited) = (cib(web), cib(&web.replace("Old", "New")));
+        let edit = WriteBack { document: edited.root(), original: configuration_of(original.root()).unwrap() };
+        let mut grouped = cib(&format!("<group id='shop'>{web}</group>"));
+        edit.apply(&mut grouped).unwrap();
+        assert!(grouped.to_xml().contains("New") && grouped.to_xml().contains("shop"));
+        assert!(edit.apply(&mut cib("")).is_err());
+    }
 }
