@@ -1,6 +1,7 @@
 //! `pengine configure`: reads and changes the configuration in the language of `crm configure`.
 
 mod apply;
+mod asked;
 mod changes;
 mod document;
 mod editor;
@@ -103,8 +104,11 @@ enum ConfigureCommand {
     /// Set values: 'set web.port 8080', 'set web.port=8080 web.meta.target-role=Stopped'
     Set {
         /// The id and the name of each attribute, with a dot between them, and its value; one may also be given as PATH VALUE
-        #[arg(value_name = "PATH=VALUE", required = true, allow_negative_numbers = true)]
+        #[arg(value_name = "PATH=VALUE", required_unless_present = "ask", allow_negative_numbers = true)]
         settings: Vec<String>,
+        /// Ask for this value, such as power.password, to keep it off the command line; without a terminal, read a line of standard input
+        #[arg(long, value_name = "PATH")]
+        ask: Vec<String>,
         #[command(flatten)]
         edit: EditArgs,
     },
@@ -223,6 +227,9 @@ pub(super) struct ResourceArgs {
     /// Add no operations; otherwise those that the agent advises are added if you give none
     #[arg(long)]
     bare: bool,
+    /// Ask for this parameter, such as password, to keep it off the command line; without a terminal, read a line of standard input
+    #[arg(long, value_name = "NAME")]
+    ask: Vec<String>,
     #[command(flatten)]
     command: WordArgs,
 }
@@ -293,8 +300,10 @@ impl ConfigureArgs {
             }
             // `LiveCommand::as_check` has passed it on.
             ConfigureCommand::Verify => return Ok(()),
-            ConfigureCommand::Set { settings, edit } => {
-                let values = pairs(settings)?;
+            ConfigureCommand::Set { settings, ask, edit } => {
+                let mut values = pairs(settings)?;
+                let answers = ask.iter().map(|path| asked::ask(path)).collect::<Result<Vec<_>, _>>()?;
+                values.extend(ask.iter().map(String::as_str).zip(answers.iter().map(String::as_str)));
                 let named: Vec<String> = values.iter().flat_map(|(path, _)| ids_in(path)).collect();
                 return change(&document, edit, &named, |cib| {
                     values.iter().try_for_each(|(path, value)| set_value(cib, path, Some(value)))
@@ -327,7 +336,7 @@ impl ConfigureArgs {
             ConfigureCommand::AclGroup(args) => ("acl_group", args),
             ConfigureCommand::Xml(args) => ("xml", args),
         };
-        load_text(&document, &args.text(word), COMMAND, LoadMode::Add, &args.edit)
+        load_text(&document, &command_text(word, &args.words), COMMAND, LoadMode::Add, &args.edit)
     }
 }
 
@@ -336,12 +345,10 @@ pub(super) fn add_text(daemon: &Daemon, text: &str, change: ChangeArgs) -> Resul
     load_text(&Document::Cluster(daemon), text, COMMAND, LoadMode::Add, &EditArgs { strict: false, change })
 }
 
-impl WordArgs {
-    /// The command as a text. The shell has removed the quotation marks, so words may need new ones.
-    fn text(&self, word: &str) -> String {
-        let quoted = self.words.iter().map(|text| if word == "xml" { text.clone() } else { quote_word(text) });
-        std::iter::once(word.to_owned()).chain(quoted).collect::<Vec<_>>().join(" ")
-    }
+/// A command as a text. The shell has removed the quotation marks, so words may need new ones.
+fn command_text(word: &str, words: &[String]) -> String {
+    let quoted = words.iter().map(|text| if word == "xml" { text.clone() } else { quote_word(text) });
+    std::iter::once(word.to_owned()).chain(quoted).collect::<Vec<_>>().join(" ")
 }
 
 impl ResourceArgs {
@@ -351,13 +358,14 @@ impl ResourceArgs {
     }
 
     fn run(&self, word: &str, document: &Document<'_>) -> Result<(), CommandError> {
+        let words = asked::with_parameters(&self.command.words, &self.ask)?;
         let (cib, _) = document.read()?;
         let new = NewResource {
             is_bare: self.bare,
             force: self.command.edit.change.is_forced(),
             is_live: matches!(document, Document::Cluster(_)),
         };
-        let text = new.complete(self.command.text(word), &cib, &document.agents())?;
+        let text = new.complete(command_text(word, &words), &cib, &document.agents())?;
         load_text(document, &text, COMMAND, LoadMode::Add, &self.command.edit)
     }
 }

@@ -86,7 +86,13 @@ impl PropertyArgs {
                 let text = format!("property {}", quote_word(&format!("{name}={value}")));
                 load_text(&document, &text, COMMAND, LoadMode::Add, &self.command.edit)
             }
-            _ => load_text(&document, &self.command.text("property"), COMMAND, LoadMode::Add, &self.command.edit),
+            _ => load_text(
+                &document,
+                &super::command_text("property", &self.command.words),
+                COMMAND,
+                LoadMode::Add,
+                &self.command.edit,
+            ),
         }
     }
 }
