@@ -106,6 +106,10 @@ pub struct Cli {
     #[arg(long, value_name = "FILE", conflicts_with = "import")]
     pub(crate) check: Option<PathBuf>,
 
+    /// Delete this node's saved configurations, mask the passwords in its saved inputs, and start nothing; no daemon may run
+    #[arg(long, conflicts_with_all = ["import", "check"])]
+    pub(crate) forget_secrets: bool,
+
     /// Print the manual page, and start nothing
     #[arg(long, exclusive = true)]
     pub(crate) manual: bool,

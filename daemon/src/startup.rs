@@ -13,7 +13,7 @@ use pengine::history::LogEntry;
 use pengine::{Cib, CibError};
 use pengine_control::{Version, exit_status};
 #[cfg(feature = "corosync")]
-use pengine_host::agents::PrivateParameters;
+use pengine_host::agents::{AgentCatalog, PrivateParameters};
 use tokio::sync::watch;
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
@@ -149,7 +149,15 @@ fn run_daemon(cli: Cli, program: Option<PathBuf>) -> Result<ExitCode, StartError
     }
     // The released `Options` has room only for the port of the metrics.
     let (import, check, metrics) = (cli.import.clone(), cli.check.clone(), cli.metrics);
+    let forgets_secrets = cli.forget_secrets;
     let options = cli.options(&ProcessContext::of_process())?;
+    if forgets_secrets {
+        let _lock = Lock::take(&options.state)?;
+        forget_last_daemon(&options)?;
+        let agents = AgentCatalog::new().with_roots(&executor_settings(&options)?.ocf_roots);
+        disk::forget_secrets(&options.state, &agents).map_err(StartError::io("can't remove the saved passwords"))?;
+        return Ok(ExitCode::SUCCESS);
+    }
     if let Some(file) = check {
         return print_obstacles(&options, file);
     }
@@ -158,8 +166,10 @@ fn run_daemon(cli: Cli, program: Option<PathBuf>) -> Result<ExitCode, StartError
         let (mut store, _) = Store::open(&options.state, options.generations)?;
         let text = CibFile::new(file, &store).read()?;
         disk::first_configuration(&mut store, None, None, &text)?;
-        let agents = std::path::absolute(&options.state).map(|state| ExecutorSettings::of_daemon(&state, PathBuf::new()));
-        agents.and_then(|agents| forget_memo(&agents)).map_err(StartError::io("can't remove the memo of the last daemon"))?;
+        forget_last_daemon(&options)?;
+        #[cfg(feature = "remote")]
+        crate::remote::reconsider_key(&options.state)
+            .map_err(StartError::io("can't reset the choice of the remote nodes' key"))?;
         PacemakerFile::forget(&store).map_err(StartError::io("can't keep Pacemaker's file from replacing the configuration"))?;
         return Ok(ExitCode::SUCCESS);
     }
@@ -169,6 +179,11 @@ fn run_daemon(cli: Cli, program: Option<PathBuf>) -> Result<ExitCode, StartError
     // After a normal end everything is closed. Otherwise nothing is waited for.
     runtime.shutdown_background();
     ended
+}
+
+fn forget_last_daemon(options: &Options) -> Result<(), StartError> {
+    let agents = std::path::absolute(&options.state).map(|state| ExecutorSettings::of_daemon(&state, PathBuf::new()));
+    agents.and_then(|agents| forget_memo(&agents)).map_err(StartError::io("can't remove the memo of the last daemon"))
 }
 
 fn print_obstacles(options: &Options, file: PathBuf) -> Result<ExitCode, StartError> {
@@ -345,6 +360,9 @@ struct OpenedState {
     file: Option<CibFile>,
     pacemaker_file: Option<PacemakerFile>,
     cib: Cib,
+    /// The configuration was saved before this start.
+    #[cfg(feature = "remote")]
+    is_inherited: bool,
 }
 
 fn open(options: &Options) -> Result<OpenedState, StartError> {
@@ -376,12 +394,16 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
         (None, Some(file)) => info!("starting with the configuration in {}", file.file().display()),
         (None, None) => info!("starting with an empty configuration"),
     }
+    #[cfg(feature = "remote")]
+    let is_inherited = loaded.document.is_some();
     #[cfg(feature = "corosync")]
     let lineage = loaded.document.as_deref().map(cluster::Lineage::of_saved).unwrap_or_default();
     let mut cib = disk::first_configuration(&mut store, loaded.document, file.as_ref(), disk::EMPTY)?;
     disk::take_back_disabled_fencing(&mut store, &mut cib, mode == Mode::Cluster)
         .map_err(StartError::io("can't save the configuration without the fencing-enabled=false of an earlier version"))?;
     Ok(OpenedState {
+        #[cfg(feature = "remote")]
+        is_inherited,
         lock,
         #[cfg(feature = "corosync")]
         mode,
@@ -554,6 +576,11 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     let clock = Clock::start();
     let kept = open(options)?;
     let own_node = OwnNode::find(options, &kept)?;
+    #[cfg(feature = "remote")]
+    let remote_key = {
+        let has_remotes = !pengine::record::configured_remotes(kept.cib.root()).is_empty();
+        crate::remote::key_files(&options.state, kept.is_inherited && has_remotes).await
+    };
     let OpenedState { lock, store, archive, file, pacemaker_file, cib, .. } = kept;
     let settings = executor_settings(options)?;
     let (inbox, receiver) = Inbox::new();
@@ -611,7 +638,7 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     memory::lock_if_protected();
     let machine = Machine {
         #[cfg(feature = "remote")]
-        channels: crate::remote::Channels::new(inbox.clone(), executor.local_agents()),
+        channels: crate::remote::Channels::new(inbox.clone(), executor.local_agents(), remote_key),
         executor,
         alerts,
         glances: Some(glance_receiver),

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use pengine::agent::{MaskedValue, SecretNames};
 use pengine::crm_language::{is_language, parse};
 use pengine::{Cib, CibError};
 use pengine_host::files::ReadError;
@@ -35,6 +36,9 @@ pub struct CibFile {
 /// Why there is no configuration.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigurationError {
+    /// It is a copy without passwords, such as a reader gets.
+    #[error("the configuration can't be used: {0}")]
+    Masked(MaskedValue),
     /// The file can't be read.
     #[error("{}: {source}", file.display())]
     Unreadable {
@@ -157,6 +161,7 @@ pub fn first_configuration(
     }
     let text = file.map_or_else(|| Ok(empty.to_owned()), CibFile::read)?;
     let cib = parse(text.clone(), file.map_or(store.folder(), CibFile::file))?;
+    SecretNames::check_unmasked(cib.root()).map_err(ConfigurationError::Masked)?;
     let kept = store.save(&text).and_then(|()| file.map_or(Ok(()), |file| file.remember(&text)));
     kept.map_err(|source| ConfigurationError::NotSaved { folder: store.folder().to_owned(), source })?;
     Ok(cib)

@@ -6,7 +6,7 @@ use std::{fs, io};
 use super::folder::{self, Access};
 use super::{CONFIGURATION, INPUTS};
 
-const PREFIX: &str = "destroyed-";
+pub(super) const PREFIX: &str = "destroyed-";
 
 /// Moves the configurations and the inputs into a new directory of the state directory, and returns that.
 pub(crate) fn set_aside(state: &Path) -> io::Result<PathBuf> {

@@ -17,6 +17,7 @@ mod pacemaker_file;
 mod previous_mode;
 #[cfg(test)]
 mod released_state;
+mod retirement;
 mod runtime_file;
 mod runtime_writer;
 pub(crate) mod shared_inputs;
@@ -47,6 +48,7 @@ pub use lock::{Lock, LockError};
 pub(crate) use newest_generation::NewestGeneration;
 pub(crate) use pacemaker_file::PacemakerFile;
 pub use previous_mode::PreviousMode;
+pub(crate) use retirement::{forget_secrets, masked_input};
 pub use runtime_file::{RUNTIME_FOLDER, RuntimeFile};
 pub(crate) use runtime_writer::{RuntimeChange, RuntimeWriter};
 pub(crate) use standalone_fencing::take_back_disabled_fencing;

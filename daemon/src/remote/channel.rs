@@ -39,6 +39,7 @@ pub(super) struct Surroundings {
     pub(super) remote: String,
     pub(super) inbox: Inbox,
     pub(super) agents: crate::executor::LocalAgents,
+    pub(super) key: super::tls::KeyFiles,
     pub(super) events: mpsc::UnboundedSender<(String, ChannelEvent)>,
     /// The permits for requests of tools, which all remote nodes share.
     pub(super) tools: Arc<Semaphore>,

@@ -7,6 +7,7 @@ use tokio::sync::{Semaphore, mpsc, watch};
 
 use super::channel::{RemoteCall, Surroundings};
 use super::link::{self, Order};
+use super::tls::KeyFiles;
 use crate::core::{AgentCall, CallId, ChannelEvent};
 use crate::executor::LocalAgents;
 use crate::inbox::Inbox;
@@ -19,6 +20,7 @@ const MAX_TOOLS: usize = 64;
 pub(crate) struct Channels {
     inbox: Inbox,
     agents: LocalAgents,
+    key: KeyFiles,
     /// The queues of the tasks, by the names of the remote nodes.
     links: HashMap<String, mpsc::UnboundedSender<Order>>,
     /// The remote node of each call, and what cancels it. Some calls may have ended.
@@ -32,12 +34,13 @@ pub(crate) struct Channels {
 
 impl Channels {
     /// Channels that send results as [`CallEnded`](crate::node::NodeEvent::CallEnded). A call on a channel that is closed gets none.
-    pub(crate) fn new(inbox: Inbox, agents: LocalAgents) -> Self {
+    pub(crate) fn new(inbox: Inbox, agents: LocalAgents, key: KeyFiles) -> Self {
         let (events, receiver) = mpsc::unbounded_channel();
         let tools = Arc::new(Semaphore::new(MAX_TOOLS));
         Self {
             inbox,
             agents,
+            key,
             links: HashMap::new(),
             calls: HashMap::new(),
             pokes: HashMap::new(),
@@ -93,7 +96,14 @@ impl Channels {
             let (sender, orders) = mpsc::unbounded_channel();
             let (inbox, events, tools) = (self.inbox.clone(), self.events.clone(), Arc::clone(&self.tools));
             tokio::spawn(link::run(
-                Surroundings { remote: remote.to_owned(), inbox, agents: self.agents.clone(), events, tools },
+                Surroundings {
+                    remote: remote.to_owned(),
+                    inbox,
+                    agents: self.agents.clone(),
+                    key: self.key.clone(),
+                    events,
+                    tools,
+                },
                 orders,
             ));
             sender

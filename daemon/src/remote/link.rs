@@ -12,7 +12,7 @@ use super::channel::{Channel, RemoteCall, Surroundings, ended};
 use super::framing::ReadError;
 use super::protocol::{PORT_VARIABLE, USUAL_PORT};
 use super::stream::MessageStream;
-use super::tls::{HandshakeError, Key, KeyError, KeyFiles};
+use super::tls::{HandshakeError, Key, KeyError};
 use crate::core::{AgentCall, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Greeting};
 
 /// How long one attempt to connect may take.
@@ -151,7 +151,7 @@ impl Link {
         let open = async {
             let (server, port) = address(call);
             let port: u16 = port.parse().map_err(|_| ConnectError::Port(port))?;
-            let key = Key::read(KeyFiles::usual().present().await).await?;
+            let key = Key::read(self.surroundings.key.present().await).await?;
             let socket = TcpStream::connect((server, port)).await?;
             socket.set_nodelay(true)?;
             let stream = MessageStream::new(key.connect(socket).await?);

@@ -2,6 +2,7 @@
 //!
 //! This has only sockets, TLS and messages. What a result or a closed channel means is decided by the controller.
 
+mod borrowed_key;
 mod channel;
 mod channels;
 pub(crate) mod framing;
@@ -12,5 +13,6 @@ pub(crate) mod stream;
 pub(crate) mod tls;
 mod tools;
 
+pub(crate) use borrowed_key::{key_files, reconsider_key};
 pub(crate) use channels::Channels;
 pub use framing::{ReadError, read_all};

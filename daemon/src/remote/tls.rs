@@ -29,7 +29,10 @@ pub(crate) type Stream = TlsStream<TcpStream>;
 /// Why there is no key.
 #[derive(Debug, thiserror::Error)]
 pub(crate) enum KeyError {
-    #[error("the key {path} can't be read: {source}. All cluster nodes and remote nodes need the same key there")]
+    #[error(
+        "the key {path} can't be read: {source}. All cluster nodes and remote nodes need the same key there; \
+             'pengine cluster remote-key' creates and copies one"
+    )]
     Unreadable { path: PathBuf, source: io::Error },
     #[error("the key {path} can't be used. It must have 16 to 65535 bytes, and not only zeros")]
     Unusable { path: PathBuf },
@@ -59,7 +62,7 @@ pub(crate) struct Key {
 }
 
 /// Where the key is.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct KeyFiles {
     first: PathBuf,
     fallbacks: Vec<PathBuf>,
@@ -69,10 +72,13 @@ impl KeyFiles {
     /// The files that Pacemaker uses (REMOTE-2).
     pub(crate) fn usual() -> Self {
         let named = std::env::var_os(KEY_VARIABLE).filter(|path| !path.is_empty());
-        Self {
-            first: named.map_or_else(|| USUAL_KEY.into(), PathBuf::from),
-            fallbacks: vec![USUAL_KEY.into(), COROSYNC_KEY.into()],
-        }
+        Self { first: named.map_or_else(|| USUAL_KEY.into(), PathBuf::from), fallbacks: vec![USUAL_KEY.into()] }
+    }
+
+    /// The same files, and corosync's key if they are missing.
+    pub(crate) fn or_that_of_corosync(mut self) -> Self {
+        self.fallbacks.push(COROSYNC_KEY.into());
+        self
     }
 
     pub(crate) fn only(first: PathBuf) -> Self {
@@ -139,7 +145,7 @@ mod tests {
 
     #[tokio::test]
     async fn corosyncs_key_is_used_only_while_the_own_one_is_missing() {
-        assert_eq!(KeyFiles::usual().fallbacks.last().unwrap(), Path::new("/etc/corosync/authkey"));
+        assert_eq!(KeyFiles::usual().fallbacks, [Path::new("/etc/pacemaker/authkey")]);
         let folder = tempfile::tempdir().unwrap();
         let [own, fallback] = ["own", "fallback"].map(|name| folder.path().join(name));
         let files = KeyFiles { first: own.clone(), fallbacks: vec![fallback.clone()] };

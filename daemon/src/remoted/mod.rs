@@ -133,7 +133,8 @@ async fn serve(cli: &Cli) -> Result<(), StartError> {
         Some(address) => Some(listener::resolve(&address).await.map_err(|error| StartError::Address(address, error))?),
         None => None,
     };
-    let key = cli.key.clone().map_or_else(KeyFiles::usual, KeyFiles::only);
+    // Only the cluster knows whether it may use corosync's key. If it doesn't, the handshake fails.
+    let key = cli.key.clone().map_or_else(|| KeyFiles::usual().or_that_of_corosync(), KeyFiles::only);
     Key::read(key.present().await).await?;
 
     let _lock = Lock::take(&cli.state_dir)?;

@@ -20,6 +20,7 @@ use pengine_host::pacemaker::ACTION_LOG_PREFIX;
 use tokio::task::spawn_blocking;
 
 use crate::core::RequestSource;
+use crate::disk::masked_input;
 use crate::inbox::Inbox;
 
 /// What somebody may not see of the present CIB.
@@ -141,9 +142,7 @@ impl Masking {
 
     fn view(&self, cib: &Cib) -> Cib {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).ok().and_then(|time| i64::try_from(time.as_secs()).ok());
-        // Rules may choose between parameters by the time, and a saved input has its own.
-        let now = cib.root().attr("execution-date").and_then(|time| time.parse().ok()).or(now).unwrap_or_default();
-        let settings = Settings { now, ..Settings::default() };
+        let settings = Settings { now: now.unwrap_or_default(), ..Settings::default() };
         let audience = self.remote.as_deref().map_or(Audience::Reader, Audience::Node);
         self.names.clone().with_history(cib.root()).view_for(audience, cib, &settings)
     }
@@ -215,7 +214,8 @@ impl Masking {
     fn mask_input(&self, file: &mut InputFile) -> io::Result<()> {
         let packed = BASE64_STANDARD.decode(&file.content).map_err(io::Error::other)?;
         let xml = files::unpacked_text(Path::new(&file.name), packed).map_err(io::Error::other)?;
-        let masked = self.masked_text(xml).map_err(io::Error::other)?;
+        let cib = Cib::parse(xml).map_err(io::Error::other)?;
+        let masked = masked_input(&self.names.clone().with_history(cib.root()), &cib).to_xml();
         file.content = BASE64_STANDARD.encode(GzipPacker::default().pack(&masked)?);
         Ok(())
     }

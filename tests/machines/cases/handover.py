@@ -132,6 +132,7 @@ def steps(site):
     before = [site.run(name, PROCESSES) for name in BOTH]
     site.run("bob", "pengine cluster hand-back")
     is_undisturbed("pacemaker")
+    site.run("alice", "! ls -d /var/lib/pacemaker/before-hand-back.* && ! ls /var/lib/pengine/configuration")
     site.run("bob", "systemctl stop hook; wc -l /shared/recorded; ! cat /shared/refused")
     for name in BOTH:
         site.run(name, "! grep pengine-handover /proc/mounts")

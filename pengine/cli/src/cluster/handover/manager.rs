@@ -137,6 +137,11 @@ impl Manager {
         member.machine.text(&script).map(drop)
     }
 
+    /// Removes the passwords that `pengined` has left on a machine that Pacemaker runs again. Nobody would think of them when one changes.
+    pub(super) fn forget_old_secrets(machine: Machine<'_>) -> Result<(), CommandError> {
+        machine.text(&format!("rm -rf {PACEMAKER_FOLDER}/../before-hand-back.* && pengined --forget-secrets")).map(drop)
+    }
+
     /// Saves such a file on a machine where it doesn't run. Its earlier configurations stay as copies.
     pub(in crate::cluster) fn import(self, machine: Machine<'_>, file: &[u8]) -> Result<(), CommandError> {
         let script = match self {

@@ -116,7 +116,23 @@ impl<'a> Handover<'a> {
             let next = "This command has stopped no service, but the cluster may be in maintenance. Fix the cause and run the command again, instead of ending the maintenance by hand";
             CommandError::new(error.status, format_args!("{}. {next}", error.message))
         })?;
-        self.finish(&cib)
+        self.finish(&cib)?;
+        if self.to == Manager::Pacemaker { self.forget_old_secrets() } else { Ok(()) }
+    }
+
+    /// This comes last, because an unfinished handover may still need the old configurations.
+    fn forget_old_secrets(&self) -> Result<(), CommandError> {
+        print_line("Deleting the old configurations, and masking the passwords in the saved inputs")?;
+        for (member, _) in &self.members {
+            if let Err(error) = Manager::forget_old_secrets(member.machine) {
+                let name = member.name;
+                print_line(&format!(
+                    "Warning: {name} still has old passwords: {}. Run 'pengined --forget-secrets' there",
+                    error.message
+                ))?;
+            }
+        }
+        Ok(())
     }
 
     fn is_restart(&self) -> bool {
@@ -213,9 +229,13 @@ impl<'a> Handover<'a> {
         } else {
             format!("Stop {from} on {nodes}, and start {to} there with the present configuration")
         };
+        let cleanup = match self.to {
+            Manager::Pacemaker => "\n5. Delete the old configurations, and mask the passwords in the saved inputs",
+            Manager::Pengined => "",
+        };
         format!(
             "All checks passed. The steps would be:\n1. Put the cluster into maintenance; resources keep running\n2. {swap}; calls of Pacemaker's tools wait meanwhile\n\
-             3. Wait for the probes, and restore transient attributes and tickets\n4. End the maintenance, unless the cluster would then start, stop or move a resource"
+             3. Wait for the probes, and restore transient attributes and tickets\n4. End the maintenance, unless the cluster would then start, stop or move a resource{cleanup}"
         )
     }
 

@@ -111,6 +111,16 @@ impl SecretNames {
         Ok(())
     }
 
+    /// Fails if a document has a mask in the place of a secret.
+    ///
+    /// # Errors
+    ///
+    /// The first such value.
+    #[doc(hidden)]
+    pub fn check_unmasked(document: ElementRef<'_>) -> Result<(), MaskedValue> {
+        Self::behind_masks(document, None, document).map(drop)
+    }
+
     /// The real values for the masked ones below `new`, from its `old` version in a `document`.
     pub(crate) fn behind_masks(
         new: ElementRef<'_>,

@@ -20,8 +20,8 @@ const SHORT_OPTIONS: [(&[&str], &str); 6] = [
 const MYSQL: [&str; 2] = ["mysql", "mariadb"];
 /// Options that take `user:password`, or Samba's `user%password`.
 const LOGIN_OPTIONS: [(&str, char); 5] = [("-u ", ':'), ("--user ", ':'), ("--user=", ':'), ("-U ", '%'), ("--user=", '%')];
-/// Words of SQL and HTTP that a secret follows, in lower case.
-const PHRASES: [&str; 4] = ["identified by ", "authorization: bearer ", "authorization: basic ", "requirepass "];
+/// Words of SQL, HTTP and the console's login link that a secret follows, in lower case.
+const PHRASES: [&str; 5] = ["/enter?key=", "identified by ", "authorization: bearer ", "authorization: basic ", "requirepass "];
 /// The ways to write a quotation mark: in a quoted text, in XML, and as it is.
 const QUOTES: [&str; 5] = ["\\\"", "&quot;", "&apos;", "\"", "'"];
 
@@ -279,6 +279,7 @@ mod tests {
         reason="password=\"«a b»\"" password=&quot;«a b»&quot;
         Server=db;Pwd={«a b»};Port=1
         <nvpair name="passwd" value="«a b»"/>
+        Open http://127.0.0.1:7630/enter?key=«abc»
         RABBITMQ_ERLANG_COOKIE=«abc» SSHPASS=«abc»
         db://ann:«a,b;c&d»@oak/shop,db://bob:«p@s/s»@elm redis://:«abc»@oak
         https://oak/?user=ann&token=«abc&x=1»
