@@ -292,7 +292,7 @@ fn the_link_is_printed_only_to_a_terminal() {
             command.args(&words[1..]).current_dir(&folder).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let mut lines = BufReader::new(console.stdout.take().unwrap()).lines().map(Result::unwrap);
         let first = lines.find(|line| line.starts_with("Open ")).unwrap();
-        pengine_testing::kill("TERM", &console.id().to_string());
+        pengine_testing::kill("-TERM", &console.id().to_string());
         console.wait().unwrap();
         assert_eq!(first.contains("/enter?key="), has_link, "{first}");
     }

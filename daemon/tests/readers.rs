@@ -58,10 +58,11 @@ fn a_reader_gets_right_answers_without_any_secret() {
             ("pengine cib query", "postgres://shop:******@db/shop"),
             ("cibadmin --query --scope alerts", "http://127.0.0.1:9/******"),
             ("pengine configure save -", r#"password="******""#),
+            ("pengine configure save - | pengine simulate -R -x -", "Start"),
             ("pengine configure show xml", "******"),
             ("pengine configure log", "root"),
             ("crm_resource --resource db --get-parameter password", "******"),
-            ("pengine simulate -L -R -G /dev/stdout", "db"),
+            ("pengine simulate -L -R", "db"),
             ("pengine explain --live db", "db"),
             ("pengine status --nagios", "PENGINE"),
         ] {
@@ -113,6 +114,26 @@ fn only_its_owner_can_read_a_new_file_with_a_cib() {
 }
 
 #[test]
+fn a_password_can_stay_off_the_command_line() {
+    let home = open_home(&cib_of(&[]));
+    let configure = "pengine configure --xml-file new.xml";
+    for (line, expected) in [
+        (
+            format!("echo \"a 'b\" | {configure} primitive --force p ocf:test:Absent --ask password op monitor interval=5s"),
+            "a 'b",
+        ),
+        (format!("echo second | {configure} set --force --ask p.password"), "second"),
+        (format!("echo third | {configure} primitive --force q ocf:test:Absent params a=b --ask pin"), "third"),
+    ] {
+        let (has_succeeded, text) = run(&home, 0, &line);
+        let saved = fs::read_to_string(home.path("new.xml")).unwrap().replace("&apos;", "'");
+        assert!(has_succeeded && saved.contains(&format!(r#"value="{expected}""#)), "{line}: {text}{saved}");
+    }
+    let (has_succeeded, text) = run(&home, 0, &format!("{configure} set --ask p.password </dev/null"));
+    assert!(!has_succeeded && text.contains("no value was given"), "{text}");
+}
+
+#[test]
 fn a_mask_is_never_saved() {
     let home = open_home(&with_secrets());
     let mut daemon = home.start(&["--read-group", "daemon"]);
@@ -126,6 +147,8 @@ fn a_mask_is_never_saved() {
         let (_, saved) = run(&home, 0, "pengine cib query");
         assert!(saved.matches("WORD-").count() == 5 && saved.contains(r#"description="new""#), "{line}: {saved}");
     }
+    let (_, text) = run(&home, 0, &format!("{PROGRAM} --state-dir other --import masked.xml"));
+    assert!(text.contains("is masked"), "{text}");
     let (has_succeeded, text) = run(&home, 0, "crm_resource --resource web --set-parameter password --parameter-value '******'");
     assert!(!has_succeeded && text.contains("'password' of web is masked"), "{text}");
 }

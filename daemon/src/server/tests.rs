@@ -3,10 +3,13 @@
 
 use std::path::Path;
 
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, Client, ClientError, ClusterStatus, Event as ClusterEvent, Happening, NodeChange, Refusal,
-    Reply, Request, Version,
+    Reply, ReplyDetails, Request, Version,
 };
+use pengine_host::files::unpacked_text;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::sync::{broadcast, oneshot};
 use tokio::task::JoinHandle;
@@ -15,6 +18,10 @@ use super::access::Access;
 use super::sender::Sender;
 use super::*;
 use crate::inbox::{InboxReceiver, Input};
+
+const CIB: &str = r#"<cib validate-with="none"><configuration><resources><primitive id="p" class="lsb" type="p">
+    <instance_attributes id="a"><nvpair id="w" name="password" value="hunter2"/></instance_attributes>
+    </primitive></resources></configuration></cib>"#;
 
 /// A server in its own folder, with a simulated node that answers everything.
 struct Running {
@@ -60,7 +67,10 @@ async fn be_core(mut receiver: InboxReceiver) {
                 Reply::Status(Box::new(ClusterStatus { local_node: "alice".to_owned(), ..ClusterStatus::default() }))
             }
             Request::Follow => Reply::Following,
-            Request::Cib { section } => Reply::Cib { xml: section.unwrap_or_default(), version: Version::default() },
+            Request::Cib { section: Some(xml) } => Reply::Cib { xml, version: Version::default() },
+            Request::Cib { section: None } | Request::Preview { .. } => {
+                Reply::Cib { xml: CIB.to_owned(), version: Version::default() }
+            }
             Request::Change { dry_run: true, .. } => Reply::Plan { text: "nothing".to_owned() },
             Request::Change { .. } => Reply::Changed { version: Version::default() },
             _ => Reply::Agent(AgentAnswer::Done),
@@ -92,6 +102,10 @@ struct Peer {
 
 impl Peer {
     fn connect(access: Access) -> Self {
+        Self::with_inputs(access, None)
+    }
+
+    fn with_inputs(access: Access, other_nodes: Option<Arc<dyn InputSource>>) -> Self {
         let (ours, theirs) = UnixStream::pair().unwrap();
         let (inbox, receiver) = Inbox::new();
         let events = receiver.events.clone();
@@ -99,7 +113,7 @@ impl Peer {
         let (closing, closed) = watch::channel(());
         let sender = Sender { access, user: "eve".to_owned(), limited: None };
         tokio::spawn(async move {
-            Connection { inbox, store: None, evidence: None, other_nodes: None, directories: None, closing: closed }
+            Connection { inbox, store: None, evidence: None, other_nodes, directories: None, closing: closed }
                 .answer(theirs, &sender)
                 .await
         });
@@ -181,6 +195,23 @@ async fn readers_may_look_and_try_but_not_change() {
     let clear = AgentRequest::ClearFailCount { resource: "web".to_owned(), node: None };
     assert_eq!(peer.ask(&Request::Agent(clear)).await, Reply::Refused(Refusal::NotAllowed));
     assert_eq!(peer.ask(&Request::Follow).await, Reply::Following);
+}
+
+#[tokio::test]
+async fn only_writers_get_the_passwords_in_the_inputs_of_other_nodes() {
+    let state = tempfile::tempdir().unwrap();
+    let mut archive = crate::disk::Archive::open(state.path(), 1).unwrap();
+    archive.keep(1, CIB).unwrap();
+    for (access, password) in [(Access::Write, "hunter2"), (Access::Read, "******")] {
+        let others = only_archive::OnlyArchive { node: "bob".to_owned(), folder: archive.folder().to_owned() };
+        let mut peer = Peer::with_inputs(access, Some(Arc::new(others)));
+        peer.say("{\"request\":\"inputs-of-others\"}\n").await;
+        let line = peer.line().await;
+        let details: ReplyDetails = serde_json::from_str(&line).unwrap();
+        let file = &details.inputs[0].files[0];
+        let input = unpacked_text(Path::new(&file.name), BASE64_STANDARD.decode(&file.content).unwrap()).unwrap();
+        assert!(line.contains(password) && input.contains(password), "{line}\n{input}");
+    }
 }
 
 #[tokio::test]

@@ -33,7 +33,7 @@ pub fn is_language(text: &str) -> bool {
 /// Everything that is wrong with the text.
 pub fn parse(text: &str) -> Result<(EditableCib, Vec<LanguageError>), Vec<LanguageError>> {
     let mut cib = EditableCib::empty(SCHEMA);
-    let warnings = load(&mut cib, text, &LoadOptions::new(LoadMode::Replace))?;
+    let warnings = load(&mut cib, text, &LoadOptions { accepts_masks: true, ..LoadOptions::new(LoadMode::Replace) })?;
     Ok((cib, warnings))
 }
 

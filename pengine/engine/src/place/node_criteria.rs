@@ -149,7 +149,7 @@ pub fn reached_threshold(run: &mut SchedulerState<'_>, resource: ResourceId, nod
 
 /// Bans a resource with exclusive discovery from a node that isn't meant for it. Its children are checked only if it is marked
 /// itself (PLACE-53).
-fn exclude_from_discovery(run: &mut SchedulerState<'_>, resource: ResourceId, node: NodeId) {
+pub(crate) fn exclude_from_discovery(run: &mut SchedulerState<'_>, resource: ResourceId, node: NodeId) {
     let top = run.cluster.top_of(resource);
     if !run[resource].exclusive_discovery && !run[top].exclusive_discovery {
         return;

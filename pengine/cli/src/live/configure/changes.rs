@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use pengine::agent::SecretNames;
 use pengine::cib::edit::is_resource;
 use pengine::cib::{EditableCib, write_xml};
 use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, element, load, remove, write, write_hiding};
@@ -9,7 +10,7 @@ use pengine::record::configured_remotes;
 use serde_json::json;
 
 use super::super::super::input::Source;
-use super::super::super::output::{NewFile, print_error, print_note, print_stdout};
+use super::super::super::output::{NewFile, print_error, print_note, print_stdout, print_warning};
 use super::super::super::{CommandError, language_errors, status};
 use super::super::change::{repeat_if_stale, words_of};
 use super::super::preview::{Refuses, check_texts};
@@ -61,6 +62,11 @@ impl DeleteArgs {
 pub(super) fn save(document: &Document<'_>, file: &Path, force: bool) -> Result<(), CommandError> {
     let (cib, _) = document.read()?;
     let text = write(&cib, &WriteOptions::default());
+    if SecretNames::check_unmasked(cib.root()).is_err() {
+        print_warning(
+            "the passwords are masked, so this text is no complete backup. Only users who may change the cluster get them",
+        );
+    }
     if file == Path::new("-") {
         return print_stdout(text).map(|_| ());
     }

@@ -9,7 +9,7 @@ use crate::analysis::record::{is_bundle_node, is_made_for};
 use crate::cib::edit::is_resource;
 use crate::cib::{Cib, ElementRef, Score};
 use crate::model::Settings;
-use crate::place::location;
+use crate::place::{location, node_criteria};
 use crate::read::constraints;
 use crate::schedule::Snapshot;
 
@@ -81,6 +81,9 @@ fn allowed_on(node: &str, snapshot: Snapshot<'_>) -> BTreeSet<String> {
     let Some(node) = run.cluster.node_named(node) else { return BTreeSet::new() };
     constraints::read(&mut run);
     location::apply_all(&mut run);
+    for top in run.cluster.top.clone() {
+        node_criteria::exclude_from_discovery(&mut run, top, node);
+    }
     let mut allowed = BTreeSet::new();
     for resource in run.cluster.resources.ids() {
         let score = |id| run.cluster.allowed[id].score(node);
@@ -110,10 +113,11 @@ mod tests {
     #[test]
     fn a_node_gets_the_secrets_of_what_it_may_run() {
         let service = r#"class="lsb" type="a""#;
-        let [power, free, banned, first, second, inner] = [
+        let [power, free, banned, bound, first, second, inner] = [
             ("power", r#"class="stonith" type="fence_a""#),
             ("free", service),
             ("banned", service),
+            ("bound", service),
             ("first", service),
             ("second", service),
             ("inner", service),
@@ -121,10 +125,11 @@ mod tests {
         .map(|(id, agent)| primitive(id, agent));
         let cib = Cib::parse(format!(
             r#"<cib validate-with="none"><configuration><crm_config/><nodes><node id="1" uname="a"/></nodes><resources>
-                 <primitive id="r1" class="ocf" provider="pacemaker" type="remote"/>{power}{free}{banned}<group id="g">{first}{second}</group>
+                 <primitive id="r1" class="ocf" provider="pacemaker" type="remote"/>{power}{free}{banned}{bound}<group id="g">{first}{second}</group>
                  <bundle id="box"><podman image="i" options="-e PASSWORD=WORD:box:"/><network control-port="3124"/>{inner}</bundle></resources>
                <constraints><rsc_location id="l1" rsc="banned" node="r1" score="-INFINITY"/>
                  <rsc_location id="l2" rsc="g" node="r1" score="-INFINITY"/><rsc_location id="l3" rsc="box" node="r1" score="-INFINITY"/>
+                 <rsc_location id="l4" rsc="bound" node="a" score="1" resource-discovery="exclusive"/>
                </constraints><alerts><alert id="al" path="/a"><recipient id="rc" value="http://chat/WORD:hook:"/></alert></alerts>
                </configuration><status/></cib>"#
         ))

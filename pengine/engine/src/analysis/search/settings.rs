@@ -277,7 +277,9 @@ fn of_parameters(ties: &Ties<'_>) -> Vec<Candidate> {
     let mut found = Vec::new();
     for &resource in ties.resources.iter().filter(|at| at.id().is_some_and(|id| does(id, Act::Stop) && does(id, Act::Start))) {
         // A command would show a part of a password.
-        for (name, value) in pairs(resource, "instance_attributes").filter(|(name, _)| !secrets.hides(name)) {
+        for (name, value) in pairs(resource, "instance_attributes")
+            .filter(|(name, value)| !secrets.hides(name) && secrets.shown(name, value) == *value)
+        {
             let shorter = value.rsplit_once([',', ';', ' ']).map(|(before, _)| Some(before));
             let topic = format!("{}.{name}", resource.id().unwrap_or_default());
             let measures = shorter.into_iter().chain([None]).map(|value| set_value(resource, ValueList::Parameters, name, value));

@@ -45,6 +45,8 @@ pub struct LoadOptions<'l> {
     pub mode: LoadMode,
     /// Whether a set of options loses those that the text doesn't name. Otherwise the text adds to the set.
     pub replaces_options: bool,
+    /// Whether a password may stay masked, because the result is only looked at.
+    pub accepts_masks: bool,
     /// The version of the language; by default that of the configuration's schema.
     pub dialect: Option<Dialect>,
     /// Finds the provider of an installed OCF agent by its type. `None` means that no such agent is installed.
@@ -55,7 +57,7 @@ impl LoadOptions<'_> {
     /// Options for a machine without agents.
     #[must_use]
     pub fn new(mode: LoadMode) -> Self {
-        Self { mode, replaces_options: false, dialect: None, provider: &|_| None }
+        Self { mode, replaces_options: false, accepts_masks: false, dialect: None, provider: &|_| None }
     }
 }
 
@@ -170,6 +172,7 @@ struct Loader<'l> {
     draft: &'l Tree,
     mode: LoadMode,
     replaces_options: bool,
+    accepts_masks: bool,
     dialect: Dialect,
     ids: IdMaker,
     existing: Existing,
@@ -181,7 +184,7 @@ struct Loader<'l> {
 
 impl<'l> Loader<'l> {
     fn new(mut cib: EditableCib, draft: &'l Tree, options: &LoadOptions<'_>, dialect: Dialect) -> Self {
-        let &LoadOptions { mode, replaces_options, .. } = options;
+        let &LoadOptions { mode, replaces_options, accepts_masks, .. } = options;
         if mode == LoadMode::Replace {
             existing::clear(&mut cib);
         }
@@ -195,6 +198,7 @@ impl<'l> Loader<'l> {
             draft,
             mode,
             replaces_options,
+            accepts_masks,
             dialect,
             ids,
             existing,

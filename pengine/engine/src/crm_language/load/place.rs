@@ -65,9 +65,11 @@ impl Loader<'_> {
         }
         self.ids.assign(self.cib.tree_mut(), new, old);
         // A text that was shown and changed has its passwords only as stars.
-        let secrets = SecretNames::behind_masks(self.get(new), old.map(|old| self.get(old)), self.cib.root())
-            .map_err(|_| Failure::new(Problem::HiddenPassword, command.place_of(HIDDEN_VALUE)))?;
-        set_all(self.cib.tree_mut(), &secrets);
+        match SecretNames::behind_masks(self.get(new), old.map(|old| self.get(old)), self.cib.root()) {
+            Ok(secrets) => set_all(self.cib.tree_mut(), &secrets),
+            Err(_) if self.accepts_masks => {}
+            Err(_) => return Err(Failure::new(Problem::HiddenPassword, command.place_of(HIDDEN_VALUE))),
+        }
         self.made.push((new, number));
         Ok(())
     }
