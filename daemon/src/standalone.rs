@@ -319,6 +319,13 @@ impl Node for StandaloneNode {
                 Some(Input::Core(CoreInput::Saved(version, result)))
             }
             NodeEvent::CallEnded(call, result) => Some(Input::CallEnded(self.name.clone(), call, result)),
+            NodeEvent::CallExtended(call, timeout_ms) => {
+                let extension = self.controller.hosts_mut().find_map(|host| host.extend_call(now, call, timeout_ms));
+                if let Some(extension) = extension {
+                    self.controller.core_mut().extend_command(now, &self.name, extension);
+                }
+                None
+            }
             NodeEvent::MetadataRead(agent, metadata) => {
                 self.controller.hosts_mut().for_each(|worker| worker.set_metadata(&agent, &metadata));
                 None

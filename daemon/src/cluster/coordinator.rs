@@ -11,7 +11,7 @@ use super::capabilities::Capabilities;
 use super::save_confirmations::{Enough, SaveConfirmations};
 use super::withdrawals::Withdrawals;
 use crate::core::{
-    Address, Call, Core, CoreInput, CoreOutput, CorosyncState, Member, Membership, NodeList, Now, RequestId, SaveDemand,
+    Address, Call, Core, CoreInput, CoreOutput, CorosyncState, Extension, Member, Membership, NodeList, Now, RequestId, SaveDemand,
     TransitionInput, WorkerReport,
 };
 use crate::disk_watch::{DISK_HANGS, save_patience_ms};
@@ -135,6 +135,13 @@ impl Coordinator {
     pub fn note_disk(&mut self, from: NodeId, error: Option<String>) {
         if let Some(name) = self.names.get(&from) {
             self.controller.core_mut().note_disk(name, error);
+        }
+    }
+
+    /// A node has given a command more time.
+    pub fn extend_command(&mut self, now: Now, from: NodeId, extension: Extension) {
+        if let Some(name) = self.names.get(&from) {
+            self.controller.core_mut().extend_command(now, name, extension);
         }
     }
 

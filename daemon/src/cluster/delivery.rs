@@ -35,6 +35,9 @@ impl ClusterNode {
                 }
                 // This message may be the one that the coordinator's first decisions have waited for.
                 self.send_decisions();
+                for &extension in &batch.extensions {
+                    self.with_coordinator(|coordinator, now| coordinator.extend_command(now, from, extension));
+                }
                 let mut details = None;
                 for item in batch.into_items() {
                     match item {

@@ -566,6 +566,7 @@ impl ClusterNode {
         }
         // An attribute that an agent has set comes before the agent's result (ATTR-6).
         self.resend_requests();
+        self.outgoing.extensions.extend(self.worker.extensions());
         for report in self.worker.unconfirmed_reports() {
             self.outgoing.push(Message::WorkerReport(Box::new(report.clone())));
         }

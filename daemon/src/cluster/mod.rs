@@ -487,6 +487,11 @@ impl Node for ClusterNode {
                 let effects = self.worker.handle_result(now, call, result);
                 self.handle_worker_effects(effects);
             }
+            NodeEvent::CallExtended(call, timeout_ms) => {
+                // Between two terms nobody listens. The next term begins with all extensions.
+                let extension = self.worker.extend_call(now, call, timeout_ms).filter(|_| self.term().is_some());
+                self.outgoing.extensions.extend(extension);
+            }
             NodeEvent::MetadataRead(agent, metadata) => self.worker.set_metadata(&agent, &metadata),
             NodeEvent::Tick if self.shutdown_timeout.is_due(now) => {
                 self.warn(ShutdownTimeout::REASON.to_owned());

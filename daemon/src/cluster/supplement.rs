@@ -13,7 +13,7 @@ use super::lineage::Claim;
 use super::resumption::Inheritance;
 use super::{Message, NodeId, Term};
 use crate::core::FencedRemote;
-use crate::core::{CallId, NodeDetails, ReportCount, SharedChange, SharedState, StateChange, Tickets, Work};
+use crate::core::{CallId, Extension, NodeDetails, ReportCount, SharedChange, SharedState, StateChange, Tickets, Work};
 
 /// A message that older nodes don't know.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,6 +107,9 @@ pub(super) struct Envelope {
     /// Each with the number of the messages that come before it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     supplements: Vec<(usize, Supplement)>,
+    /// The sender's commands that have got more time. Nodes of 0.1.3 ignore an unknown field, but not an unknown supplement.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) extensions: Vec<Extension>,
 }
 
 impl Envelope {
@@ -119,7 +122,7 @@ impl Envelope {
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.messages.is_empty() && self.supplements.is_empty()
+        self.messages.is_empty() && self.supplements.is_empty() && self.extensions.is_empty()
     }
 
     /// Adds the messages of a later batch.
@@ -127,6 +130,7 @@ impl Envelope {
         self.supplements
             .extend(later.supplements.into_iter().map(|(before, supplement)| (self.messages.len() + before, supplement)));
         self.messages.extend(later.messages);
+        self.extensions.extend(later.extensions);
     }
 
     /// Whether it has only the operations of resources and their results. No client and no fencing waits for these.
@@ -150,14 +154,16 @@ impl Envelope {
             messages: Vec<&'b RawValue>,
             #[serde(default)]
             supplements: Vec<(usize, Supplement)>,
+            #[serde(default)]
+            extensions: Vec<Extension>,
         }
         let text = std::str::from_utf8(bytes).map_err(serde_json::Error::custom)?;
-        let Unread { term, messages, supplements } = serde_json::from_str(text)?;
+        let Unread { term, messages, supplements, extensions } = serde_json::from_str(text)?;
         // A heartbeat has no effect, and keeps the places of the supplements.
         let read = |message: &RawValue| {
             if reader.skips(message.get()) { Ok(Message::Heartbeat) } else { serde_json::from_str(message.get()) }
         };
-        Ok(Self { term, messages: messages.into_iter().map(read).collect::<Result<_, _>>()?, supplements })
+        Ok(Self { term, messages: messages.into_iter().map(read).collect::<Result<_, _>>()?, supplements, extensions })
     }
 
     /// Everything in the order in which it was added.

@@ -27,6 +27,8 @@ impl LocalAgents {
         if let Some((metadata, true)) = &taken {
             inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata.clone())).await;
         }
+        // The call keeps its mark, because the agent on the remote node may advise more, or exist only there.
+        self.0.metadata.extend(call, inbox).await;
         let metadata = taken.map(|(metadata, _)| metadata);
         if call.action == RELOAD_AGENT {
             metadata.as_ref().and_then(|metadata| metadata.reload()).unwrap_or(RELOAD_AGENT).clone_into(&mut call.action);
@@ -52,5 +54,5 @@ pub(crate) fn tidy(call: &AgentCall, result: CallResult, secrets: &SecretValues)
         said if said.is_empty() && has_failed => reason::last_words(&output, secrets).unwrap_or_default(),
         said => said,
     };
-    CallResult { reason: reason(call, result.end, said), output, ..result }
+    CallResult { reason: reason(&call.action, call.timeout_ms, result.end, said), output, ..result }
 }

@@ -13,6 +13,8 @@ use super::call_limits::CallLimits;
 use super::process::{Program, ProgramResult};
 use super::{ExecutorSettings, ocf, stonith};
 use crate::core::{Agent, AgentAction, AgentCall, AgentClass, AgentMetadata, AgentParameter, CallId};
+use crate::inbox::Inbox;
+use crate::node::NodeEvent;
 
 /// How often an agent is asked that can't print them.
 const MAX_TRIES: u32 = 3;
@@ -30,6 +32,8 @@ struct Entry {
     metadata: Option<AgentMetadata>,
     /// The defaults of its parameters, by their names.
     defaults: Vec<(String, String)>,
+    /// Only the actions, with the times that the agent advises.
+    advice: agent::AgentMetadata,
     /// The node has them.
     is_sent: bool,
 }
@@ -59,6 +63,30 @@ impl MetadataCache {
         entry.lock().await.defaults.clone()
     }
 
+    /// The timeout that the agent of a call advises in milliseconds, if that counts and is longer than the call's own (EXEC-14a).
+    /// The meta-data must have been read.
+    pub(super) async fn longer_timeout_ms(&self, call: &AgentCall) -> Option<u32> {
+        if !call.has_default_timeout() {
+            return None;
+        }
+        let depth = call.parameters.get("OCF_CHECK_LEVEL").and_then(|level| level.parse().ok()).unwrap_or(0);
+        let advised = if matches!(call.agent.class, AgentClass::Ocf | AgentClass::Stonith) {
+            let entry = self.0.lock().await.get(&call.agent).cloned()?;
+            agent::advised_timeout(&entry.lock().await.advice, &call.action, depth)
+        } else {
+            agent::advised_timeout(&agent::AgentMetadata::of_service(String::new()), &call.action, depth)
+        };
+        advised.map(|time| time.ms).filter(|&advised_ms| advised_ms > call.timeout_ms)
+    }
+
+    /// Gives a call that timeout, and tells the node.
+    pub(super) async fn extend(&self, call: &mut AgentCall, inbox: &Inbox) {
+        if let Some(timeout_ms) = self.longer_timeout_ms(call).await {
+            call.set_timeout(timeout_ms);
+            inbox.send(NodeEvent::CallExtended(call.id, timeout_ms)).await;
+        }
+    }
+
     async fn read<T>(&self, settings: &ExecutorSettings, agent: &Agent, what: impl FnOnce(&mut Entry) -> Option<T>) -> Option<T> {
         if !matches!(agent.class, AgentClass::Ocf | AgentClass::Stonith) {
             return None;
@@ -75,6 +103,7 @@ impl MetadataCache {
                 Ok(metadata) => {
                     entry.defaults =
                         metadata.parameters.iter().filter_map(|own| Some((own.name.clone(), own.default.clone()?))).collect();
+                    entry.advice.actions.clone_from(&metadata.actions);
                     entry.metadata = Some(for_node(metadata));
                 }
                 Err(error) => tracing::warn!(agent = agent.name, %error, "the agent's meta-data can't be read"),

@@ -270,10 +270,11 @@ impl Context {
                 unfinished.join(", ")
             );
         }
+        let longer_ms = if outcome.end == CallEnd::TimedOut { self.metadata.longer_timeout_ms(call).await } else { None };
         CallResult {
             end: outcome.end,
             exit_status: outcome.exit_status,
-            reason: reason(call, outcome.end, outcome.reason),
+            reason: reason(&call.action, longer_ms.unwrap_or(call.timeout_ms), outcome.end, outcome.reason),
             output: outcome.output,
             exec_ms: milliseconds(earlier + permit.as_ref().map_or(Duration::ZERO, |_| begun.elapsed())),
             queue_ms: milliseconds(begun.saturating_duration_since(queued)),
@@ -306,6 +307,8 @@ impl Context {
         if let Some((metadata, true)) = &metadata {
             inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata.clone())).await;
         }
+        self.metadata.extend(&mut call, inbox).await;
+        call.parameters.remove(AgentCall::DEFAULT_TIMEOUT);
         let own = match secrets::reveal(&self.settings, &mut call, metadata.as_ref().map(|(metadata, _)| metadata)) {
             Ok(secrets) => secrets,
             // Other nodes may have the secret. "Not configured" would stop the resource on all of them (EXEC-9).
@@ -350,14 +353,12 @@ impl Context {
 }
 
 /// Why a call ended: the executor's reason, and what the agent said.
-fn reason(call: &AgentCall, end: CallEnd, said: String) -> String {
+fn reason(action: &str, timeout_ms: u32, end: CallEnd, said: String) -> String {
     // Not each reason is an agent's output: systemd and the system have their own.
     let said = SecretValues::default().printable(&said);
     let ours = match end {
-        CallEnd::TimedOut => {
-            format!("{} timed out after {:?} and was ended", call.action, Duration::from_millis(call.timeout_ms.into()))
-        }
-        CallEnd::Cancelled => format!("{} was cancelled", call.action),
+        CallEnd::TimedOut => format!("{action} timed out after {:?} and was ended", Duration::from_millis(timeout_ms.into())),
+        CallEnd::Cancelled => format!("{action} was cancelled"),
         CallEnd::Exited | CallEnd::NotInstalled | CallEnd::Error => return said,
     };
     if said.is_empty() { ours } else { format!("{ours}; it had said: {said}") }

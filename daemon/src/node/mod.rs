@@ -49,6 +49,8 @@ pub enum NodeEvent {
     ConnectionLost(String),
     /// A call of an agent ended.
     CallEnded(CallId, CallResult),
+    /// A call has begun with this timeout in milliseconds, which its agent advises, and which is longer than its own.
+    CallExtended(CallId, u32),
     /// The meta-data of an agent. They come before the end of the agent's first call, and again when the agent has changed.
     /// Some agents have none.
     MetadataRead(Agent, AgentMetadata),

@@ -283,6 +283,7 @@ impl Channel {
             (Some("reply"), _) => self.note_reply(message).await,
             (_, Some(op::NEW_HOST)) => return Err(ChannelEnd::Superseded),
             (_, Some(op::EXEC)) => self.note_result(message).await,
+            (_, Some(op::EXTENDED)) => self.note_extension(message).await,
             (_, Some(op::POKE)) => {
                 if let Some(poke) = self.poke.take() {
                     self.surroundings.finish(poke.call, ended(CallEnd::Exited, 0, "")).await;
@@ -310,9 +311,25 @@ impl Channel {
         }
     }
 
+    /// The call that a notice is about, if this channel has made it.
+    fn own_call(&self, notice: &Element) -> Option<CallId> {
+        notice.attr(name::USER_DATA)?.strip_prefix(&self.mark)?.strip_prefix(':')?.parse().ok().map(CallId)
+    }
+
+    /// Waits longer for a call (EXEC-14a). A remote node can't extend a configured timeout, or any call twice.
+    async fn note_extension(&mut self, notice: &Element) {
+        let Some(running) = self.own_call(notice).and_then(|id| self.running.get_mut(&id)) else { return };
+        let call = &mut running.call.call;
+        let Some(timeout_ms) = notice.number::<u32>(name::TIMEOUT).filter(|&longer| longer > call.timeout_ms) else { return };
+        if call.parameters.remove(AgentCall::DEFAULT_TIMEOUT).is_some() {
+            call.set_timeout(timeout_ms);
+            running.deadline = Instant::now() + Duration::from_millis(timeout_ms.into()) + LATE_TIME;
+            self.surroundings.inbox.send(NodeEvent::CallExtended(call.id, timeout_ms)).await;
+        }
+    }
+
     async fn note_result(&mut self, notice: &Element) {
-        let own = notice.attr(name::USER_DATA).and_then(|data| data.strip_prefix(&self.mark)?.strip_prefix(':')?.parse().ok());
-        let Some((id, running)) = own.map(CallId).and_then(|id| Some((id, self.running.get(&id)?))) else { return };
+        let Some((id, running)) = self.own_call(notice).and_then(|id| Some((id, self.running.get(&id)?))) else { return };
         if notice.number(name::STATUS) != Some(protocol::PENDING) {
             self.finish(id, protocol::result_in(notice)).await;
         } else if running.call.call.action == "monitor" {

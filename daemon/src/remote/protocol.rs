@@ -34,6 +34,8 @@ pub(crate) mod op {
     pub(crate) const FORWARD: &str = "ipc_fwd";
     /// Only ours: a process of the resource has exited.
     pub(crate) const EXIT: &str = "pengine_exit";
+    /// Only ours: an operation has got the longer timeout that its agent advises.
+    pub(crate) const EXTENDED: &str = "pengine_extended";
 }
 
 /// The names of attributes.

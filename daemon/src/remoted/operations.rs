@@ -183,6 +183,14 @@ impl Operations {
         self.resources.iter().map(of_resource).filter(|resource| !resource.children.is_empty()).collect()
     }
 
+    /// Tells the host that a call has got the longer timeout which its agent advises (EXEC-14a).
+    pub(super) fn note_extension(&mut self, call: CallId, timeout_ms: u32) {
+        let mut operations = self.resources.values().flat_map(|known| &known.operations);
+        let Some(operation) = operations.find(|operation| operation.number == call.0) else { return };
+        let notice = Element::new("lrmd_notify").with(name::OP, op::EXTENDED).with(name::TIMEOUT, timeout_ms);
+        self.effects.push(Effect::Notify(notice.with_optional(name::USER_DATA, operation.arguments.attr(name::USER_DATA))));
+    }
+
     /// Handles the end of a call. A recurring operation reports only its first result, and changes.
     pub(super) fn finish(&mut self, call: CallId, result: &CallResult, now: Instant) {
         let Some((resource, known)) = self.resources.iter_mut().find(|(_, known)| known.running == Some(call.0)) else { return };

@@ -117,6 +117,7 @@ impl Service {
     fn handle_input(&mut self, input: Input) {
         match input {
             Input::Event(NodeEvent::CallEnded(call, result)) => self.operations.finish(call, &result, Instant::now()),
+            Input::Event(NodeEvent::CallExtended(call, timeout_ms)) => self.operations.note_extension(call, timeout_ms),
             Input::UserRequest(source, request, tool) => self.hosts.forward(&request, &source.details, tool),
             // The host reads the meta-data of agents itself, and this daemon makes no requests.
             Input::Event(_) | Input::Request(..) => {}

@@ -5,12 +5,12 @@ use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
-use pengine::agent::{AgentName, STORED_SECRET, SecretNames};
+use pengine::agent::{AgentName, STORED_SECRET, SecretNames, advised_timeout};
 use pengine::cib::parse_interval_ms;
 use pengine::record::is_made_for;
 use pengine::report::exit_text;
 use pengine::{Cib, Settings, Snapshot};
-use pengine_host::agents::{SECRETS_FOLDER, SecretFiles};
+use pengine_host::agents::{AgentCatalog, SECRETS_FOLDER, SecretFiles};
 
 use super::agent_call::{AgentCall, name_and_value};
 use super::queries::active_nodes;
@@ -155,8 +155,8 @@ impl CrmResource {
         let meta = settings.meta.into_iter().chain([("on_node".to_owned(), node)]);
         parameters.extend(meta.map(|(name, value)| (format!("CRM_meta_{name}"), value)));
         Ok(AgentCall {
+            timeout: configured_timeout(&cib, &settings.id, action).unwrap_or_else(|| default_timeout(&agent, action)),
             agent,
-            timeout: configured_timeout(&cib, &settings.id, action),
             resource: settings.id,
             parameters,
             secrets,
@@ -169,10 +169,16 @@ fn agent_name(parts: [Option<&String>; 3]) -> Result<AgentName, ToolError> {
 }
 
 /// The timeout in the operation of a primitive, or else the default of all operations.
-fn configured_timeout(cib: &Cib, primitive: &str, action: &str) -> Duration {
+fn configured_timeout(cib: &Cib, primitive: &str, action: &str) -> Option<Duration> {
     let operations = cib.find_unique("primitive", primitive).into_iter().flat_map(|primitive| primitive.descendants());
     let own = operations.filter(|op| op.name() == "op" && op.attr("name") == Some(action)).filter_map(|op| op.attr("timeout"));
     let pairs = cib.section("op_defaults").into_iter().flat_map(|section| section.descendants());
     let default = pairs.filter(|pair| pair.attr("name") == Some("timeout")).filter_map(|pair| pair.attr("value"));
-    own.chain(default).find_map(parse_interval_ms).map_or(TIMEOUT, |ms| Duration::from_millis(ms.into()))
+    own.chain(default).find_map(parse_interval_ms).map(|ms| Duration::from_millis(ms.into()))
+}
+
+/// The time that the cluster would give an action without a configured timeout (EXEC-14a). The call itself reports a broken agent.
+fn default_timeout(agent: &AgentName, action: &str) -> Duration {
+    let advised = AgentCatalog::new().metadata(agent).ok().and_then(|metadata| advised_timeout(&metadata, action, 0));
+    advised.map_or(TIMEOUT, |time| TIMEOUT.max(Duration::from_millis(time.ms.into())))
 }

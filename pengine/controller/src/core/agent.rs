@@ -128,6 +128,8 @@ impl AgentCall {
     pub const INQUIRY: &'static str = "CRM_meta_inquiry";
     /// The parameter with the timeout of a fence action in milliseconds, if the device has no timeout of its own.
     pub const TIMEOUT: &'static str = "CRM_meta_timeout";
+    /// The parameter of a call whose timeout nobody has configured.
+    pub const DEFAULT_TIMEOUT: &'static str = pengine::careful::AgentInput::DEFAULT_TIMEOUT;
     /// The parameter with the name of the remote node on which the agent has to run.
     pub const REMOTE: &'static str = "CRM_meta_on_remote";
     /// The parameter of a probe that may open its connection again, because the cluster has this node as its host (REMOTE-23).
@@ -139,6 +141,18 @@ impl AgentCall {
     #[must_use]
     pub fn remote(&self) -> Option<&str> {
         self.parameters.get(Self::REMOTE).map(String::as_str)
+    }
+
+    /// Whether nobody has configured its timeout, so that its agent's advice counts (EXEC-14a).
+    #[must_use]
+    pub fn has_default_timeout(&self) -> bool {
+        self.parameters.contains_key(Self::DEFAULT_TIMEOUT)
+    }
+
+    /// Changes the timeout. Agents are told it, and many derive their own limits from it.
+    pub fn set_timeout(&mut self, timeout_ms: u32) {
+        self.timeout_ms = timeout_ms;
+        self.parameters.insert(Self::TIMEOUT.to_owned(), timeout_ms.to_string());
     }
 
     /// How long to wait before the agent is called. For a recurring action the worker delays the first call.

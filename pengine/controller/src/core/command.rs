@@ -31,6 +31,15 @@ pub enum Work {
     },
 }
 
+/// A node has given a command more time than the coordinator has, because its agent advises that (EXEC-14a).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Extension {
+    /// The number of the command.
+    pub command: CallId,
+    /// How long its agent may take, in milliseconds.
+    pub timeout_ms: u32,
+}
+
 /// The result of an agent call, as the worker reports it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WorkerReport {

@@ -76,7 +76,7 @@ pub use calls::offline::answer_offline;
 pub use calls::section_answer;
 pub use change::Forget;
 pub use change::records::FAILED_ALERT;
-pub use command::{Command, Digests, ReportSource, Work, WorkerReport};
+pub use command::{Command, Digests, Extension, ReportSource, Work, WorkerReport};
 pub use configurator::SaveDemand;
 pub use configurator::guard::Checks;
 pub use configurator::own_settings::has_no_use_for_fencing;
@@ -235,6 +235,11 @@ impl Core {
     /// A node could save the configuration, or could not.
     pub fn note_disk(&mut self, node: &str, error: Option<String>) {
         self.context.members.note_disk(node, error);
+    }
+
+    /// A node has given a command more time.
+    pub fn extend_command(&mut self, now: Now, node: &str, extension: Extension) {
+        self.context.commands.extend(node, extension, &self.context.document, now);
     }
 
     /// How many transitions there were.

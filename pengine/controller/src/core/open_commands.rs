@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::executor::ActionPlace;
 use super::load::{Demand, Load};
-use super::{CallId, ClusterOption, Command, Document, Now, Operation, RecurringKey, Work};
+use super::{CallId, ClusterOption, Command, Document, Extension, Now, Operation, RecurringKey, Work};
 
 /// How long a message between nodes may take if `cluster-delay` isn't configured, in milliseconds.
 const CLUSTER_DELAY_MS: u64 = 60_000;
@@ -174,6 +174,16 @@ impl OpenCommands {
             self.insert(OpenCommand::new(purpose, command.clone(), now, cluster_delay_ms(document)));
         }
         command
+    }
+
+    /// Waits longer for a command. The time counts from now, because only the node knows when the agent began.
+    pub fn extend(&mut self, node: &str, extension: Extension, document: &Document, now: Now) {
+        let identity = (extension.command, node.to_owned());
+        let Some(open) = self.open.get_mut(&identity) else { return };
+        let due_ms = now.monotonic_ms.saturating_add(extension.timeout_ms.into()).saturating_add(cluster_delay_ms(document));
+        self.due.remove(&(open.due_ms, identity.clone()));
+        open.due_ms = open.due_ms.max(due_ms);
+        self.due.insert((open.due_ms, identity));
     }
 
     /// Removes a command whose result has arrived. Returns what it was for, if it is known.

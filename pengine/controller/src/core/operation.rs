@@ -230,10 +230,13 @@ impl Operation {
     /// The operation for a step of a transition. None if the step calls no agent.
     pub(crate) fn of_step(step: &PlanStep, transition: u32, owner: &str) -> Option<Self> {
         let (call, (resource, node)) = (step.call().filter(|call| !call.class.is_empty())?, step.place()?);
-        let parameters: BTreeMap<String, String> =
+        let mut parameters: BTreeMap<String, String> =
             call.parameters.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect();
         // Start and monitor of a fence device call the monitor of its agent, which may have its own timeout.
         let of_device = (call.class == "stonith").then(|| action_timeout_ms(&parameters, "monitor")).flatten();
+        if of_device.is_some() {
+            parameters.remove(AgentCall::DEFAULT_TIMEOUT);
+        }
         let configured = || parameters.get(AgentCall::TIMEOUT)?.parse().ok();
         Some(Self {
             resource: resource.to_owned(),

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::record::parameter_digest;
 use serde::{Deserialize, Serialize};
 
-use crate::core::{AgentClass, AgentMetadata, CallEnd, CallResult, Operation};
+use crate::core::{AgentCall, AgentClass, AgentMetadata, CallEnd, CallResult, Operation};
 
 /// A parameter of single operations, not of resources.
 const CHECK_LEVEL: &str = "OCF_CHECK_LEVEL";
@@ -79,6 +79,7 @@ impl StartedInstance {
             is_fatal: false,
         };
         operation.digest = digest(&operation);
+        operation.parameters.insert(AgentCall::DEFAULT_TIMEOUT.to_owned(), true.to_string());
         operation
     }
 }

@@ -64,7 +64,7 @@ impl Host {
         std::iter::once(&self.own).chain(self.remotes.values().map(|remote| &remote.worker))
     }
 
-    fn workers_mut(&mut self) -> impl Iterator<Item = &mut Worker> {
+    pub(super) fn workers_mut(&mut self) -> impl Iterator<Item = &mut Worker> {
         std::iter::once(&mut self.own).chain(self.remotes.values_mut().map(|remote| &mut remote.worker))
     }
 

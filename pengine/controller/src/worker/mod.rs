@@ -4,6 +4,7 @@
 mod cancellation;
 mod digests;
 mod exits;
+mod extensions;
 mod host;
 mod queue;
 mod recurring;
@@ -19,7 +20,7 @@ use pengine::record::is_instance;
 use serde::{Deserialize, Serialize};
 
 use crate::core::{
-    Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, Command, Now, Operation, RecurringKey, ReportSource,
+    Agent, AgentCall, AgentMetadata, CallEnd, CallId, CallResult, Command, Extension, Now, Operation, RecurringKey, ReportSource,
     StartedInstances, StateChange, Work, WorkNote, WorkerReport,
 };
 
@@ -60,6 +61,9 @@ pub struct Worker {
     calls: BTreeMap<CallId, CallPurpose>,
     /// How long running calls have waited for their turn, in milliseconds.
     waited_ms: BTreeMap<CallId, u64>,
+    /// The running calls of commands that have got more time. Only a daemon extends calls, and it saves no worker.
+    #[serde(skip)]
+    extensions: BTreeMap<CallId, Extension>,
     queues: Queues,
     recurring: RecurringOperations,
     /// How often each recurring operation has failed since its last success.
@@ -140,6 +144,7 @@ impl Worker {
             last_call: 0,
             calls: BTreeMap::new(),
             waited_ms: BTreeMap::new(),
+            extensions: BTreeMap::new(),
             queues: Queues::default(),
             recurring: RecurringOperations::default(),
             failures_in_a_row: BTreeMap::new(),
@@ -203,6 +208,7 @@ impl Worker {
     /// Handles the end of a call.
     pub fn handle_result(&mut self, now: Now, call: CallId, mut result: CallResult) -> Vec<WorkerEffect> {
         self.now = now;
+        self.extensions.remove(&call);
         result.queue_ms += self.waited_ms.remove(&call).unwrap_or(0);
         let resource = self.calls.get(&call).and_then(CallPurpose::resource).map(str::to_owned);
         if let Some(resource) = &resource {

@@ -82,6 +82,13 @@ impl Queues {
         self.queues.entry(operation.resource.clone()).or_default().turn = Some(turn);
     }
 
+    /// Gives a call that has the turn more time.
+    pub(super) fn extend_turn(&mut self, resource: &str, call: CallId, overdue_at: u64) {
+        if let Some(turn) = self.queues.get_mut(resource).and_then(|queue| queue.turn.as_mut()).filter(|turn| turn.call == call) {
+            turn.overdue_at = turn.overdue_at.max(overdue_at);
+        }
+    }
+
     /// Frees the turn, if the call still has it.
     pub(super) fn end_turn(&mut self, resource: &str, call: CallId) {
         if let Some(queue) = self.queues.get_mut(resource) {

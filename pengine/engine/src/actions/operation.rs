@@ -53,6 +53,7 @@ fn with_monitor_timeout(
         && let Some(text) = crate::model::parameters(run, resource, None).get("pcmk_monitor_timeout")
     {
         operation.timeout_ms = parse_timeout_ms(text);
+        operation.has_default_timeout = false;
         operation.meta.insert("timeout", operation.timeout_ms.to_string());
     }
     operation
@@ -75,12 +76,13 @@ impl OperationReader<'_, '_> {
         } else {
             meta.remove("interval");
         }
+        let has_default_timeout = !meta.contains_key("timeout");
         let timeout_ms = meta.get("timeout").map_or(20_000, parse_timeout_ms);
         meta.insert("timeout", timeout_ms.to_string());
         self.check_on_fail(&mut meta);
         self.set_start_delay(&mut meta);
         let on_fail = self.on_fail(meta.get("on-fail"));
-        Operation { op, meta, on_fail, timeout_ms }
+        Operation { op, meta, on_fail, timeout_ms, has_default_timeout }
     }
 
     fn ops(&self) -> &[Op] {

@@ -1,4 +1,4 @@
-//! The operations that an agent advises for a new resource.
+//! The operations that an agent advises for a new resource, and the time that it advises for an action.
 
 use super::{ActionRole, ActionTime, AgentAction, AgentMetadata};
 
@@ -61,6 +61,17 @@ pub fn advised_operations(metadata: &AgentMetadata) -> Vec<AdvisedOperation> {
     operations
 }
 
+/// The timeout that an agent advises for an action. `depth` is the `OCF_CHECK_LEVEL` of a monitor. Of the advice for several roles the
+/// longest counts, because a probe doesn't know which role it will find.
+#[must_use]
+pub fn advised_timeout(metadata: &AgentMetadata, action: &str, depth: u32) -> Option<ActionTime> {
+    // Agents of OCF 1.0 have the other name for it.
+    let name = if action == "reload-agent" && !metadata.offers(action) { "reload" } else { action };
+    let named = || metadata.actions.iter().filter(|offered| offered.name == name);
+    let depth = depth.max(named().map(|offered| offered.depth).min()?);
+    named().filter(|offered| offered.depth <= depth).filter_map(|offered| offered.timeout).max_by_key(|timeout| timeout.ms)
+}
+
 fn monitor(action: &AgentAction) -> AdvisedOperation {
     let interval = Some(action.interval.unwrap_or(USUAL_TIME));
     AdvisedOperation { name: "monitor", interval, timeout: action.timeout.unwrap_or(USUAL_TIME), role: None }
@@ -94,6 +105,19 @@ mod tests {
             "'validate-all' timeout='5s'",
         ];
         assert_eq!(advised(&actions), ["start timeout=120s", "stop timeout=120s", "monitor interval=10s timeout=20s"]);
+    }
+
+    #[test]
+    fn the_advised_timeout_depends_on_the_action_and_the_depth() {
+        let text = "<resource-agent><actions>
+            <action name='stop' timeout='2min'/> <action name='reload' timeout='40s'/> <action name='notify'/>
+            <action name='monitor' timeout='30s'/> <action name='monitor' timeout='35s' role='Promoted'/>
+            <action name='monitor' timeout='90s' depth='10'/></actions></resource-agent>";
+        let metadata = AgentMetadata::parse(text).unwrap();
+        let seconds = |action, depth| advised_timeout(&metadata, action, depth).map(|time| time.ms / 1000);
+        assert_eq!([seconds("stop", 0), seconds("reload-agent", 0)], [Some(120), Some(40)]);
+        assert_eq!([seconds("monitor", 0), seconds("monitor", 10)], [Some(35), Some(90)]);
+        assert_eq!([seconds("notify", 0), seconds("promote", 0)], [None, None]);
     }
 
     #[test]

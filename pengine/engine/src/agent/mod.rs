@@ -20,7 +20,7 @@ mod secret;
 mod states;
 mod time;
 
-pub use advice::{AdvisedOperation, advised_operations};
+pub use advice::{AdvisedOperation, advised_operations, advised_timeout};
 #[doc(hidden)]
 pub use attributes::AgentAttribute;
 #[cfg(feature = "check")]

@@ -23,6 +23,8 @@ pub struct Operation {
     pub on_fail: OnFail,
     /// The timeout in milliseconds.
     pub timeout_ms: u32,
+    /// Nobody has configured the timeout.
+    pub has_default_timeout: bool,
 }
 
 /// Where to find an `op` element.

@@ -42,6 +42,13 @@ pub(in crate::core) fn expects_reconnections(context: &Context) -> bool {
     !context.shared.remotes.reconnections.is_empty() || is_reconnecting(context)
 }
 
+/// How long an operation may still run. The advice of its agent (EXEC-14a) was known only to the host that is lost.
+fn longest_time_ms(operation: &Operation) -> u32 {
+    const GENEROUS_MS: u32 = 600_000;
+    let is_default = operation.meta(crate::core::AgentCall::DEFAULT_TIMEOUT).is_some();
+    if is_default { operation.timeout_ms.max(GENEROUS_MS) } else { operation.timeout_ms }
+}
+
 /// The operations that stand in for those on a remote node whose results were lost with its channel (NODE-54).
 ///
 /// The remote daemon runs one operation of a resource at a time. So a repetition waits for the first run, and then finds its work
@@ -62,7 +69,7 @@ pub(super) fn resumed_operations(context: &Context, node: &str, is_reconnection:
         } else if operation.action != "stop" {
             let known = context.shared.remotes.instance(node, &operation.resource);
             let probe = known.map_or_else(|| StartedInstance::of(operation).probe(node), |instance| instance.probe(node));
-            resumed.push(Operation { timeout_ms: probe.timeout_ms.saturating_add(operation.timeout_ms), ..probe });
+            resumed.push(Operation { timeout_ms: probe.timeout_ms.saturating_add(longest_time_ms(operation)), ..probe });
         }
     }
     resumed

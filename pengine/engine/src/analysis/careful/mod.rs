@@ -5,6 +5,7 @@
 
 mod arrivals;
 mod blocked_instances;
+mod default_timeouts;
 mod failed_probes;
 mod failed_promotions;
 mod failed_stops;

@@ -116,8 +116,8 @@ codes! {
      device must list the node.";
     /// A stop operation has no timeout.
     NoTimeout, "no-timeout", Warning,
-    "Neither the stop operation nor op_defaults sets a timeout, so the timeout is 20 seconds. That is too short to stop many \
-     services, and a node is fenced if a stop times out. Set the timeout that the agent's description recommends.";
+    "Neither the stop operation nor op_defaults sets a timeout, so Pacemaker allows 20 seconds, and pengined the time that the \
+     agent advises. A node is fenced if a stop times out. Set a timeout that is long enough for this service.";
     /// Two operations have the same name and interval.
     DuplicateOperation, "duplicate-operation", Error,
     "Two operations of a resource have the same name and interval. The cluster can't distinguish them, even if their roles differ, \
