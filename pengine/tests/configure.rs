@@ -195,9 +195,9 @@ fn other_commands_read_the_language() {
 #[test]
 fn the_commands_of_the_tutorial_build_the_web_service() {
     let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/configure.md")).unwrap();
-    let page = page.split("\n## ").find(|section| section.starts_with("A web service in six commands")).unwrap();
+    let page = page.split("\n## ").find(|section| section.starts_with("A web service in four commands")).unwrap();
     let commands: Vec<&str> = page.lines().filter_map(|line| line.strip_prefix("    pengine configure ")).collect();
-    assert_eq!(commands.len(), 6, "{commands:?}");
+    assert_eq!(commands.len(), 4, "{commands:?}");
     let scratch = Scratch::new("pacemaker-4.0");
     for command in commands {
         scratch.ok(&command.split_whitespace().collect::<Vec<_>>());

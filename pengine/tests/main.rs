@@ -34,6 +34,7 @@ mod live_changes;
 mod live_old_daemon;
 mod looking_back;
 mod manual;
+mod new_resources;
 mod options;
 mod outcomes;
 mod output_formats;

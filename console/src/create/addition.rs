@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use axum::response::{IntoResponse, Response};
 use maud::{Markup, html};
+use pengine::cib::edit::has_chosen_stickiness;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::{LoadMode, LoadOptions, Problem as LanguageProblem, load, set_value};
 use pengine_host::agents::addresses;
@@ -47,7 +48,7 @@ pub(super) async fn add(
     if let Some(mistake) = new_ones.flat_map(ElementRef::descendants).find_map(addresses::mistake) {
         return Ok(Err(format!("{mistake}.")));
     }
-    if let Some(id) = staying.filter(|_| !has_stickiness(&cib)) {
+    if let Some(id) = staying.filter(|_| !has_chosen_stickiness(&cib)) {
         set_value(&mut cib, &format!("{id}.meta.{STICKINESS}"), Some(USUAL_STICKINESS))
             .map_err(|error| Problem::Internal(error.to_string()))?;
         label += &format!(". It stays on its node when other resources start or stop ({STICKINESS}={USUAL_STICKINESS})");
@@ -85,12 +86,6 @@ fn load_new(cib: &mut EditableCib, text: &str) -> Result<(), String> {
 
 fn outermost(cib: &EditableCib) -> Vec<String> {
     cib.section("resources").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id).map(str::to_owned).collect()
-}
-
-/// Whether the cluster has a default that keeps services on their nodes, or lets them go.
-fn has_stickiness(cib: &EditableCib) -> bool {
-    let mut defaults = cib.section("rsc_defaults").into_iter().flat_map(ElementRef::descendants);
-    defaults.any(|default| default.attr("name") == Some(STICKINESS))
 }
 
 /// An error for somebody who fills a form. The text of the engine names commands.

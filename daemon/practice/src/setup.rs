@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use pengine::cib::EditableCib;
+use pengine::cib::edit::add_first_stickiness;
 use pengine::crm_language::{LoadMode, LoadOptions, is_language, load, parse};
 use pengine::{Cib, Settings, Snapshot};
 
@@ -56,7 +57,9 @@ impl Setup {
 
 fn cib_of(text: String) -> Result<Cib, Vec<String>> {
     let xml = if is_language(&text) {
-        parse(&text).map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?.0.to_xml()
+        let (mut cib, _) = parse(&text).map_err(|errors| errors.iter().map(ToString::to_string).collect::<Vec<_>>())?;
+        add_first_stickiness(&mut cib);
+        cib.to_xml()
     } else {
         text
     };

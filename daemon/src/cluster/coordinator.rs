@@ -11,8 +11,8 @@ use super::capabilities::Capabilities;
 use super::save_confirmations::{Enough, SaveConfirmations};
 use super::withdrawals::Withdrawals;
 use crate::core::{
-    Address, Call, Core, CoreInput, CoreOutput, CorosyncState, Extension, Member, Membership, NodeList, Now, RequestId, SaveDemand,
-    TransitionInput, WorkerReport,
+    Address, Call, Core, CoreInput, CoreOutput, CorosyncState, Extension, Member, Membership, NodeList, Now, RequestId,
+    SaveDemand, TransitionInput, WorkerReport,
 };
 use crate::disk_watch::{DISK_HANGS, save_patience_ms};
 

@@ -4,6 +4,8 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use pengine::agent::{MaskedValue, SecretNames};
+use pengine::cib::EditableCib;
+use pengine::cib::edit::add_first_stickiness;
 use pengine::crm_language::{is_language, parse};
 use pengine::{Cib, CibError};
 use pengine_host::files::ReadError;
@@ -97,13 +99,18 @@ impl CibFile {
 
     /// The same for a file that belongs to no store.
     pub(crate) fn read_at(file: &Path) -> Result<String, ConfigurationError> {
+        Self::read_with_form(file).map(|(xml, _)| xml)
+    }
+
+    /// The same, and whether the file is in the configuration language.
+    fn read_with_form(file: &Path) -> Result<(String, bool), ConfigurationError> {
         let unreadable = |source| ConfigurationError::Unreadable { file: file.to_owned(), source };
         let text = pengine_host::files::read(file).map_err(unreadable)?;
         if !is_language(&text) {
-            return Ok(text);
+            return Ok((text, false));
         }
         match parse(&text) {
-            Ok((cib, _)) => Ok(cib.to_xml()),
+            Ok((cib, _)) => Ok((cib.to_xml(), true)),
             Err(errors) => {
                 let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
                 Err(ConfigurationError::Invalid { file: file.to_owned(), errors: errors.join("; ") })
@@ -159,12 +166,24 @@ pub fn first_configuration(
         }
         return parse(text, store.folder());
     }
-    let text = file.map_or_else(|| Ok(empty.to_owned()), CibFile::read)?;
+    // XML comes from a cluster that exists, or from a program that means what it says.
+    let (read, is_new) = match file {
+        Some(file) => CibFile::read_with_form(&file.file)?,
+        None => (empty.to_owned(), empty == EMPTY),
+    };
+    let text = if is_new { of_new_cluster(&read, store.folder())? } else { read.clone() };
     let cib = parse(text.clone(), file.map_or(store.folder(), CibFile::file))?;
     SecretNames::check_unmasked(cib.root()).map_err(ConfigurationError::Masked)?;
-    let kept = store.save(&text).and_then(|()| file.map_or(Ok(()), |file| file.remember(&text)));
+    let kept = store.save(&text).and_then(|()| file.map_or(Ok(()), |file| file.remember(&read)));
     kept.map_err(|source| ConfigurationError::NotSaved { folder: store.folder().to_owned(), source })?;
     Ok(cib)
+}
+
+/// A configuration with the defaults that only a new cluster gets.
+fn of_new_cluster(xml: &str, place: &Path) -> Result<String, ConfigurationError> {
+    let mut cib = EditableCib::parse(xml).map_err(|source| ConfigurationError::NoCib { place: place.to_owned(), source })?;
+    add_first_stickiness(&mut cib);
+    Ok(cib.to_xml())
 }
 
 #[cfg(test)]
@@ -199,7 +218,23 @@ mod tests {
         let (mut store, loaded) = Store::open(folder.path(), 10).unwrap();
         let cib = first_configuration(&mut store, loaded.document, None, EMPTY).unwrap();
         assert!(cib.resources().is_some_and(|resources| resources.children().next().is_none()));
-        assert_eq!(Store::open(folder.path(), 10).unwrap().1.document.as_deref(), Some(EMPTY));
+        assert!(Store::open(folder.path(), 10).unwrap().1.document.unwrap().contains(r#"name="resource-stickiness" value="1""#));
+    }
+
+    #[test]
+    fn only_a_new_cluster_without_a_stickiness_gets_one() {
+        let count = |saved: Option<&str>, text: &str| {
+            let folder = tempfile::tempdir().unwrap();
+            let path = folder.path().join("first");
+            fs::write(&path, text).unwrap();
+            let (mut store, _) = Store::open(folder.path(), 10).unwrap();
+            let file = CibFile::new(path, &store);
+            let cib = first_configuration(&mut store, saved.map(str::to_owned), Some(&file), EMPTY).unwrap();
+            cib.to_xml().matches(r#"name="resource-stickiness""#).count()
+        };
+        assert_eq!([count(None, "primitive web apache"), count(None, "rsc_defaults resource-stickiness=0")], [1, 1]);
+        let existing = [count(Some(EMPTY), "primitive web apache"), count(None, "property dc-version=2.1.5"), count(None, ONE)];
+        assert_eq!(existing, [0; 3]);
     }
 
     #[test]

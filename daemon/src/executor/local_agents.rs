@@ -29,6 +29,7 @@ impl LocalAgents {
         }
         // The call keeps its mark, because the agent on the remote node may advise more, or exist only there.
         self.0.metadata.extend(call, inbox).await;
+        self.0.systemd.boot.mark(call);
         let metadata = taken.map(|(metadata, _)| metadata);
         if call.action == RELOAD_AGENT {
             metadata.as_ref().and_then(|metadata| metadata.reload()).unwrap_or(RELOAD_AGENT).clone_into(&mut call.action);

@@ -202,8 +202,9 @@ impl Executor {
         self.context.evidence.get_or_init(|| Arc::new(Collector::new(node, sharing, store, Arc::clone(&self.context.files))));
     }
 
-    /// Masks the secrets of this configuration in what any agent or service says.
-    pub(crate) fn note_configuration(&self, xml: String) {
+    /// Masks the secrets of this configuration in what any agent or service says, and keeps its units from starting at boot.
+    pub fn note_configuration(&self, xml: String) {
+        self.context.systemd.boot.note_configuration(xml.clone());
         self.context.secrets.note_configuration(xml);
     }
 
@@ -223,6 +224,7 @@ impl Executor {
         self.cancels.insert(call.id, cancel);
         let (context, inbox) = (Arc::clone(&self.context), self.inbox.clone());
         context.exits.before(&call);
+        systemd::boot::guard(&context, &call);
         tokio::spawn(async move {
             let result = context.handle(&call, cancelled, &inbox).await;
             context.exits.after(&context, &call, &result);

@@ -2,6 +2,7 @@
 //!
 //! Scripts send the same signal to rotate the log. So a reload overwrites nothing but what the file itself had said, and removes nothing.
 
+use pengine::cib::edit::keep_first_stickiness;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::have_same_settings;
 use pengine::{AgentRecords, CibError, KeptHolds, dissolved_with_live_settings, keep_live_settings, removed_elements};
@@ -142,6 +143,7 @@ fn applied(live: &EditableCib, xml: &str) -> Result<(EditableCib, Vec<String>), 
             (None, _) => _ = cib.tree_mut().add_copy(Some(section), node),
         }
     }
+    keep_first_stickiness(live, &mut cib);
     let mut notes = AgentRecords::keep(live, &mut cib).notes();
     let overruled = Vec::from_iter(keep_live_settings(live, &mut cib)).join(", ");
     if !overruled.is_empty() {

@@ -26,6 +26,8 @@ pub struct Bench {
     results: Vec<(CallId, CallResult)>,
     /// The agents whose meta-data have come, in order.
     pub known: Vec<(Agent, AgentMetadata)>,
+    /// The longer timeouts that calls have got, in milliseconds.
+    pub extensions: Vec<u32>,
     calls: u64,
 }
 
@@ -60,7 +62,7 @@ impl Bench {
         change(&mut settings);
         let (inbox, outlet) = Inbox::new();
         let executor = Executor::with_reader(settings, inbox, Some(crate::support::PROGRAM.into())).unwrap();
-        Self { directory, executor, outlet, results: Vec::new(), known: Vec::new(), calls: 0 }
+        Self { directory, executor, outlet, results: Vec::new(), known: Vec::new(), extensions: Vec::new(), calls: 0 }
     }
 
     /// A path below the directory.
@@ -102,6 +104,11 @@ impl Bench {
         self.executor.take_exits().unwrap()
     }
 
+    /// Tells the executor a configuration in the crm language.
+    pub fn configure(&self, text: &str) {
+        self.executor.note_configuration(pengine::crm_language::parse(text).unwrap().0.to_xml());
+    }
+
     pub fn cancel(&mut self, call: CallId) {
         self.executor.cancel(call);
     }
@@ -115,6 +122,7 @@ impl Bench {
             match timeout(PATIENCE, self.outlet.inputs.recv()).await.expect("a call ends").expect("the executor lives") {
                 Input::Event(NodeEvent::CallEnded(id, result)) => self.results.push((id, result)),
                 Input::Event(NodeEvent::MetadataRead(agent, facts)) => self.known.push((agent, facts)),
+                Input::Event(NodeEvent::CallExtended(_, timeout_ms)) => self.extensions.push(timeout_ms),
                 input => panic!("an executor doesn't tell of {input:?}"),
             }
         }

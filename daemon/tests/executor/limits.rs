@@ -194,3 +194,22 @@ async fn waiting_for_a_place_does_not_count_for_the_timeout() {
         bench.end(call).await;
     }
 }
+
+/// EXEC-14a: a call without a configured timeout gets the time that its agent advises, and the agent and the node learn of it.
+#[test]
+async fn the_advice_of_an_agent_replaces_only_a_shorter_default_timeout() {
+    let mut bench = Bench::new();
+    let actions = "<action name='stop' timeout='300s'/><action name='start' timeout='5s'/>";
+    let agent = format!(
+        "#!/bin/sh\n[ $1 != meta-data ] || exec echo \"<resource-agent><actions>{actions}</actions></resource-agent>\"\n\
+         echo $OCF_RESKEY_CRM_meta_timeout$OCF_RESKEY_CRM_meta_timeout_is_default\n"
+    );
+    bench.script("ocf/resource.d/test/Slow", &agent);
+    let configured = Resource::new("db", "ocf:test:Slow").with("CRM_meta_timeout", "120000");
+    let default = configured.clone().with(pengined::core::AgentCall::DEFAULT_TIMEOUT, "true");
+    for (resource, action, told) in [(&default, "stop", "300000"), (&default, "start", "120000"), (&configured, "stop", "120000")]
+    {
+        assert_eq!(bench.expect(resource, action, 0).await.output.trim(), told, "{action} of {resource:?}");
+    }
+    assert_eq!(bench.extensions, [300_000]);
+}

@@ -157,6 +157,16 @@ impl Manager {
         Ok(path)
     }
 
+    fn get_unit_file_state(&self, name: &str) -> String {
+        self.states.lock().unwrap().get(&format!("file of {name}")).copied().unwrap_or("disabled").to_owned()
+    }
+
+    fn disable_unit_files(&self, names: Vec<String>, until_reboot: bool) -> Vec<(String, String, String)> {
+        assert!(!until_reboot);
+        self.states.lock().unwrap().extend(names.iter().map(|name| (format!("file of {name}"), "disabled")));
+        Vec::new()
+    }
+
     fn get_unit_processes(&self, name: &str) -> Vec<(String, u32, String)> {
         let is_left = self.states.lock().unwrap().contains_key(&format!("process of {name}"));
         is_left.then(|| (String::new(), 4711, String::new())).into_iter().collect()
@@ -301,6 +311,29 @@ fn bench_on(bus: &Bus) -> Bench {
         settings.bus = Some(bus.address.clone());
         settings.unit_additions = bus.units.path().to_owned();
     })
+}
+
+/// EXEC-29a: the probe of a unit that may run on only one node disables it. Clones and unmanaged units stay enabled.
+#[test]
+async fn a_unit_for_one_node_does_not_start_at_boot() {
+    needs::programs(&["dbus-daemon"]);
+    let bus = Bus::new();
+    let (mut bench, (_systemd, states)) = (bench_on(&bus), systemd(&bus).await);
+    bench.configure(
+        "primitive proxy systemd:proxy\nclone proxies proxy\nprimitive ssh systemd:ssh meta is-managed=false\n\
+         primitive shop systemd:shop meta target-role=Stopped\nprimitive lone service:lone\nclone one lone meta clone-max=1",
+    );
+    let units = ["proxy", "ssh", "unconfigured", "shop", "lone", "remote"];
+    for unit in units {
+        states.lock().unwrap().extend([(format!("{unit}.service"), "inactive"), (format!("file of {unit}.service"), "enabled")]);
+        let resource = Resource::new(unit, &format!("{}:{unit}", if unit == "lone" { "service" } else { "systemd" }));
+        // A remote daemon has no configuration, so its host tells it.
+        let resource = if unit == "remote" { resource.with("CRM_meta_single_unit", "true") } else { resource };
+        bench.expect(&resource, "monitor", 7).await;
+    }
+    let state = |unit: &str| states.lock().unwrap()[&format!("file of {unit}.service")];
+    super::bench::eventually("the units are disabled", || ["shop", "lone", "remote"].map(state) == ["disabled"; 3]).await;
+    assert_eq!(["proxy", "ssh", "unconfigured"].map(state), ["enabled"; 3]);
 }
 
 /// EXEC-32: the signal that a monitored unit has failed is passed on at once.

@@ -31,6 +31,9 @@ pub(super) trait Manager {
     fn stop_unit(&self, name: &str, mode: &str) -> zbus::Result<OwnedObjectPath>;
     fn reload_unit(&self, name: &str, mode: &str) -> zbus::Result<OwnedObjectPath>;
     fn reload(&self) -> zbus::Result<()>;
+    fn get_unit_file_state(&self, name: &str) -> zbus::Result<String>;
+    /// Returns the kind, the path and the target of each link that has changed.
+    fn disable_unit_files(&self, names: &[&str], until_reboot: bool) -> zbus::Result<Vec<(String, String, String)>>;
     /// The control group, the number and the command line of each process.
     fn get_unit_processes(&self, name: &str) -> zbus::Result<Vec<(String, u32, String)>>;
 

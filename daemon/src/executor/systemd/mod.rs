@@ -1,5 +1,6 @@
 //! Systemd units, through D-Bus.
 
+pub(super) mod boot;
 mod bus;
 mod changes;
 mod drop_in;
@@ -12,6 +13,7 @@ use std::time::Duration;
 use pengine_host::agents::unit_name;
 use tokio::time::timeout;
 
+use self::boot::BootGuard;
 use self::bus::{Bus, NO_SUCH_UNIT};
 use self::changes::UnitChanges;
 use self::drop_in::DropIns;
@@ -27,6 +29,7 @@ const CANCEL_TIME: Duration = Duration::from_secs(2);
 #[derive(Debug)]
 pub(super) struct Systemd {
     bus: Bus,
+    pub(super) boot: BootGuard,
     drop_ins: DropIns,
     changes: UnitChanges,
 }
@@ -34,7 +37,12 @@ pub(super) struct Systemd {
 impl Systemd {
     /// The systemd on the bus with this address, or on the system's bus, and its folder for drop-in files.
     pub(super) fn new(bus: Option<String>, unit_additions: PathBuf) -> Self {
-        Self { bus: Bus::new(bus), drop_ins: DropIns::new(unit_additions), changes: UnitChanges::default() }
+        Self {
+            bus: Bus::new(bus),
+            boot: BootGuard::default(),
+            drop_ins: DropIns::new(unit_additions),
+            changes: UnitChanges::default(),
+        }
     }
 
     /// Waits until a unit has stopped or failed, and says how it ended.

@@ -2,6 +2,7 @@
 
 mod attributes;
 mod configured;
+mod data_uses;
 mod datetime;
 mod document;
 // Only the programs of this project need it.
@@ -22,6 +23,7 @@ mod scalar;
 mod score;
 mod sets;
 mod setting_table;
+mod single_units;
 #[doc(hidden)]
 pub mod storable;
 mod ties;
@@ -47,6 +49,10 @@ pub use version::FEATURE_SET;
 pub use write::write_xml;
 
 // Only the programs of this project need these.
+#[doc(hidden)]
+pub use data_uses::{DataUse, untied_data_uses};
+#[doc(hidden)]
+pub use single_units::single_unit;
 #[doc(hidden)]
 pub use {configured::ConfiguredResource, datetime::parse_configured_time, document::TIME_ZONE, monitor_on_exit::MonitorOnExit};
 

@@ -180,7 +180,7 @@ impl ConfigBuilder {
             ));
         }
         if self.resource_defaults.get("resource-stickiness").is_none() {
-            self = self.stickiness(1);
+            self = self.stickiness(crate::cib::edit::FIRST_STICKINESS);
         }
         let config = Config::of(self.merged_into(EditableCib::empty(SCHEMA))?)?;
         ConfigError::of_findings(config.warnings().iter().filter(|finding| is_error_in_program(finding)))?;

@@ -43,6 +43,8 @@ pub use difference::{ChangeKind, CommandChange, difference};
 pub use difference::{difference_hiding, difference_in_settings, have_same_settings};
 pub use document::{is_language, parse, put_nodes_online};
 pub use edit::{EditError, element, remove, rename, set_value, value};
+#[doc(hidden)]
+pub use edit::{add_advised_monitors, names_monitor};
 pub use error::{Choice, ErrorKind, Expected, LanguageError, Problem};
 pub use load::{LoadMode, LoadOptions, load};
 #[doc(hidden)]

@@ -82,6 +82,8 @@ pub enum BanReason {
     RefusedMigration,
     /// After a cold start, the node of its last primary has not joined yet.
     ColdStart,
+    /// The file system with its data is not mounted there.
+    MissingData,
 }
 
 /// A primary that stays, and the resource that holds it.
@@ -155,6 +157,7 @@ impl BanReason {
             Self::ArrivingPartner => "pengine:arriving-partner",
             Self::RefusedMigration => "pengine:refused-migration",
             Self::ColdStart => "pengine:cold-start",
+            Self::MissingData => "pengine:missing-data",
         }
     }
 
@@ -169,6 +172,7 @@ impl BanReason {
             Self::ArrivingPartner,
             Self::RefusedMigration,
             Self::ColdStart,
+            Self::MissingData,
         ];
         all.into_iter().find(|reason| reason.label() == id).or_else(|| Self::of_old_id(id))
     }

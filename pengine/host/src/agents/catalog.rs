@@ -26,7 +26,7 @@ type Answer = Result<Rc<AgentMetadata>, AgentError>;
 /// The agents of this machine. Each is asked for its meta-data at most once.
 #[derive(Debug)]
 pub struct AgentCatalog {
-    folders: AgentFolders,
+    pub(super) folders: AgentFolders,
     language: String,
     answers: RefCell<HashMap<AgentName, Answer>>,
     /// All agents, once a suggestion has needed them.

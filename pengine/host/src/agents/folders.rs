@@ -155,6 +155,14 @@ impl AgentFolders {
         Some(with_functions.unwrap_or(own))
     }
 
+    /// Whether a systemd unit is enabled, so that another unit wants it. Vendors' links in the other folders can't be disabled.
+    #[must_use]
+    pub fn is_enabled(&self, unit: &str) -> bool {
+        let folders = self.units.first().map(|folder| entries(folder)).unwrap_or_default();
+        let is_list = |folder: &&PathBuf| folder.extension().is_some_and(|end| end == "wants" || end == "requires");
+        plain_name(unit).is_some_and(|unit| folders.iter().filter(is_list).any(|folder| folder.join(unit).is_symlink()))
+    }
+
     /// The file of a systemd unit. That of `getty@tty1` is `getty@.service`.
     fn unit(&self, name: &str) -> Option<PathBuf> {
         let unit = unit_name(name);

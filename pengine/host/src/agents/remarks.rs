@@ -5,11 +5,11 @@ use std::path::Path;
 
 use pengine::agent::{AgentFinding, AgentMetadata, AgentName, check, nearest, suggestion};
 use pengine::check::is_meta_attribute;
-use pengine::cib::{ConfiguredResource, ElementRef, write_xml};
+use pengine::cib::{ConfiguredResource, ElementRef, single_unit, untied_data_uses, write_xml};
 use pengine::guards_of_removed;
 
 use super::addresses::{against_clone, claim, conflict, mistake};
-use super::{AgentCatalog, MetadataError, agent_of};
+use super::{AgentCatalog, MetadataError, agent_of, unit_name};
 
 /// The provider of the agents that `pengined` has itself. They are missing until it has run.
 const OWN_PROVIDER: &str = "pengine";
@@ -68,6 +68,7 @@ impl AgentCatalog {
         let mut similar = HashMap::new();
         let mut remarks = missing_alert_programs(before, after);
         remarks.extend(lifted_guards(before, after));
+        remarks.extend(newly_untied(before, after));
         let is_changed = |id, primitive| known.get(id).is_none_or(|&old| write_xml(old) != write_xml(primitive));
         let mut owners: HashMap<String, Vec<(&str, ElementRef<'_>)>> = HashMap::new();
         for (id, primitive) in primitives(after) {
@@ -78,6 +79,11 @@ impl AgentCatalog {
             let mut remark = |kind, text| remarks.push(Remark { kind, text: format!("{id}: {text}"), id: id.to_owned() });
             if let Some(reason) = against_its_clone(primitive).filter(|_| old.and_then(against_its_clone).is_none()) {
                 remark(RemarkKind::Doubtful, reason);
+            }
+            let new_unit = single_unit(primitive).filter(|&unit| old.and_then(single_unit) != Some(unit)).map(unit_name);
+            if let Some(unit) = new_unit.filter(|unit| self.folders.is_enabled(unit)) {
+                let text = format!("{unit} also starts at boot. Each node disables it, because only the cluster may start it");
+                remark(RemarkKind::Doubtful, text);
             }
             let Some(agent) = agent_of(ConfiguredResource::of(primitive).agent_element()).filter(|_| is_changed(id, primitive))
             else {
@@ -126,6 +132,23 @@ impl AgentCatalog {
     pub fn meant_by(&self, agent: &AgentName) -> Option<String> {
         self.find(&agent.type_name).first().map(ToString::to_string).or_else(|| self.similar(&agent.to_string()))
     }
+}
+
+/// The remarks about services that a change leaves without a tie to the file system with their data.
+fn newly_untied(before: ElementRef<'_>, after: ElementRef<'_>) -> Vec<Remark> {
+    let known = untied_data_uses(before);
+    let mut remarks = Vec::new();
+    for data in untied_data_uses(after) {
+        if known.iter().all(|old| (old.service, old.directory) != (data.service, data.directory)) {
+            let (id, directory, mounter) = (data.service, data.directory, data.file_systems.join(" or "));
+            let text = format!(
+                "{id}: its data is in {directory}, so it starts only where {mounter} has mounted that. Put both into a group, or add a \
+                 colocation and an order, so that they also stop and move together"
+            );
+            remarks.push(Remark { kind: RemarkKind::Doubtful, text, id: id.to_owned() });
+        }
+    }
+    remarks
 }
 
 /// The remarks about bans that guard data, and that a change removes together with their resources. No agent is called.

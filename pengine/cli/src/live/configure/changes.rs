@@ -3,9 +3,11 @@
 use std::path::Path;
 
 use pengine::agent::SecretNames;
-use pengine::cib::edit::is_resource;
+use pengine::cib::edit::{is_resource, keep_first_stickiness};
 use pengine::cib::{EditableCib, write_xml};
-use pengine::crm_language::{LoadMode, LoadOptions, WriteOptions, element, load, remove, write, write_hiding};
+use pengine::crm_language::{
+    LoadMode, LoadOptions, WriteOptions, add_advised_monitors, element, load, remove, write, write_hiding,
+};
 use pengine::record::configured_remotes;
 use serde_json::json;
 
@@ -16,6 +18,7 @@ use super::super::change::{repeat_if_stale, words_of};
 use super::super::preview::{Refuses, check_texts};
 use super::super::{Daemon, selection};
 use super::document::{Base, Document};
+use super::new_resource::advice;
 use super::{DeleteArgs, EditArgs, LoadArgs, LoadModeArg, ShowArgs};
 use crate::pasted::{ForeignText, is_xml};
 
@@ -180,6 +183,14 @@ pub(super) fn loaded(
     })?;
     if warns {
         language_errors::warn(text, name, &warnings);
+    }
+    // A file may be for machines with other agents, and a typed command has its own way to ask for no monitor.
+    if mode != LoadMode::Add && matches!(document, Document::Cluster(_)) {
+        keep_first_stickiness(before, &mut cib);
+        let monitored = add_advised_monitors(before, &mut cib, |primitive| advice(primitive, &catalog)).join(", ");
+        if warns && !monitored.is_empty() {
+            print_note(format!("{name} has no monitor for {monitored}, so the one that the agent advises is used"));
+        }
     }
     Ok(cib)
 }

@@ -1,7 +1,8 @@
 //! `pengine configure modgroup`: adds a member to a group, or takes one out.
 
 use clap::{Args, ValueEnum};
-use pengine::crm_language::{GroupChange, modgroup};
+use pengine::cib::EditableCib;
+use pengine::crm_language::{GroupChange, element, modgroup, quote_word};
 
 use super::super::super::CommandError;
 use super::EditArgs;
@@ -49,4 +50,11 @@ impl ModgroupArgs {
         let Self { group, member, .. } = self;
         change(document, &self.edit, &[group.clone(), member.clone()], |cib| modgroup(cib, group, member, how))
     }
+}
+
+/// The further line of a text that makes a new primitive the last member of a group, or its first one.
+pub(super) fn joining(cib: &EditableCib, group: &str, member: &str) -> String {
+    let exists = element(cib, group).is_some();
+    let (group, member) = (quote_word(group), quote_word(member));
+    if exists { format!("\nmodgroup {group} add {member}") } else { format!("\ngroup {group} {member}") }
 }

@@ -36,9 +36,8 @@ const COMMAND: &str = "the command";
 const EXAMPLES: &str = "\
 Examples:
   Add an address and a web server, and keep them together:
-    pengine configure primitive vip IPaddr2 params ip=192.0.2.10 op monitor interval=10s
-    pengine configure primitive server nginx op monitor interval=10s
-    pengine configure group web vip server
+    pengine configure primitive vip IPaddr2 params ip=192.0.2.10 op monitor interval=10s --group web
+    pengine configure primitive server nginx op monitor interval=10s --group web
   Show the configuration, or a part of it:
     pengine configure show
     pengine configure show web
@@ -224,12 +223,15 @@ pub(super) struct DeleteArgs {
 /// A command that adds a resource.
 #[derive(Debug, Args)]
 pub(super) struct ResourceArgs {
-    /// Add no operations; otherwise those that the agent advises are added if you give none
+    /// Add no operations; otherwise those that the agent advises are added if you give none, and its monitor if you give no monitor
     #[arg(long)]
     bare: bool,
     /// Ask for this parameter, such as password, to keep it off the command line; without a terminal, read a line of standard input
     #[arg(long, value_name = "NAME")]
     ask: Vec<String>,
+    /// Make the resource the last member of this group in the same change, so that it never starts on its own; a missing group is created
+    #[arg(long, value_name = "GROUP")]
+    group: Option<String>,
     #[command(flatten)]
     command: WordArgs,
 }
@@ -365,7 +367,13 @@ impl ResourceArgs {
             force: self.command.edit.change.is_forced(),
             is_live: matches!(document, Document::Cluster(_)),
         };
-        let text = new.complete(command_text(word, &words), &cib, &document.agents())?;
+        let mut text = new.complete(command_text(word, &words), &cib, &document.agents())?;
+        if let Some((group, member)) = self.group.as_deref().zip(self.command.words.first()) {
+            if word != "primitive" {
+                return Err(CommandError::new(exit_status::USAGE, "a template can't be a member of a group; leave out --group"));
+            }
+            text += &groups::joining(&cib, group, member);
+        }
         load_text(document, &text, COMMAND, LoadMode::Add, &self.command.edit)
     }
 }

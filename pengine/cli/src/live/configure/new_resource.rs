@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use pengine::agent::{AgentFinding, AgentMetadata, AgentName, advised_operations, check};
-use pengine::cib::{EditableCib, ElementRef};
+use pengine::agent::{AdvisedOperation, AgentFinding, AgentMetadata, AgentName, advised_operations, check};
+use pengine::cib::{ConfiguredResource, EditableCib, ElementRef};
 use pengine::crm_language::draft::Operation;
-use pengine::crm_language::{LoadMode, LoadOptions, load};
+use pengine::crm_language::{LoadMode, LoadOptions, load, names_monitor};
 use pengine::record::configured_remotes;
 use pengine_host::agents::{AgentCatalog, MetadataError, agent_of, is_own_agent, parameters_of};
 
@@ -66,12 +66,24 @@ impl NewResource {
             );
             return Err(CommandError::new(status::USAGE, reason));
         }
-        if !self.is_bare && resource.child("operations").is_none() {
-            for operation in advised_operations(&metadata) {
+        if !self.is_bare && !names_monitor(resource) {
+            // Beside the user's own operations only a monitor is missing: the others get their advised time anyway (EXEC-14a).
+            let has_own = resource.child("operations").is_some();
+            for operation in
+                advised_operations(&metadata).into_iter().filter(|operation| !has_own || operation.interval.is_some())
+            {
                 text.push_str(&format!(" {}", Operation::from(&operation).to_text()));
             }
         }
         Ok(text)
+    }
+}
+
+/// The operations that the agent of a primitive advises. There are none if the agent can't be asked here.
+pub(super) fn advice(primitive: ElementRef<'_>, catalog: &AgentCatalog) -> Vec<AdvisedOperation> {
+    match ask(ConfiguredResource::of(primitive).agent_element(), catalog) {
+        Answer::Known(_, metadata) => advised_operations(&metadata),
+        Answer::Missing { .. } | Answer::Unknown => Vec::new(),
     }
 }
 

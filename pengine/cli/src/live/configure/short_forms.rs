@@ -1,10 +1,12 @@
 //! Short forms of commands that are typed every day: `pengine resource create|param|meta|maintenance` and `pengine property`.
 
 use clap::Args;
-use pengine::cib::edit::OPTIONS_SET;
+use pengine::cib::edit::{OPTIONS_SET, pairs_named};
+use pengine::cib::{EditableCib, KnownOption};
 use pengine::crm_language::{LoadMode, WriteOptions, quote_word, set_value, value, write};
 use serde_json::json;
 
+use super::super::super::output::print_note;
 use super::super::super::{CommandError, status};
 use super::super::pair::pairs;
 use super::super::{CommonArgs, Daemon, selection};
@@ -75,7 +77,7 @@ impl PropertyArgs {
             [word, _, ..] if word == "set" => {
                 Err(CommandError::new(status::USAGE, "leave out 'set', and write 'pengine property NAME=VALUE'"))
             }
-            [name] if !name.contains('=') => show(daemon, &document, &format!("{OPTIONS_SET}.{name}"), name),
+            [name] if !name.contains('=') => show_option(daemon, &document.read()?.0, name),
             [] => {
                 let (cib, _) = document.read()?;
                 let ids = [String::from("property")];
@@ -117,6 +119,24 @@ impl ValueArgs {
             values.iter().try_for_each(|(path, value)| set_value(cib, path, *value))
         })
     }
+}
+
+/// Shows the value of a cluster option, or else its default.
+fn show_option(daemon: &Daemon, cib: &EditableCib, name: &str) -> Result<(), CommandError> {
+    let known = KnownOption::named(name);
+    let configured = |name: &str| {
+        let pairs = pairs_named(cib.section("crm_config")?, "cluster_property_set", name);
+        // The usual set comes before all others, and of these the last one counts (CIB-34).
+        pairs.max_by_key(|pair| pair.parent().and_then(|set| set.id()) == Some(OPTIONS_SET))?.attr("value")
+    };
+    if let Some(found) = known.map_or_else(|| configured(name), |option| option.names().find_map(configured)) {
+        return daemon.show(|_| format!("{found}\n"), &json!({ "name": name, "value": found, "is_default": false }));
+    }
+    let default = known.map(|option| option.default).filter(|default| !default.is_empty());
+    let default = default.ok_or_else(|| CommandError::new(status::CANNOT_CREATE, format_args!("{name} is not set")))?;
+    daemon.show(|_| format!("{default}\n"), &json!({ "name": name, "value": default, "is_default": true }))?;
+    print_note(format!("{name} is not set, so this is its default"));
+    Ok(())
 }
 
 fn show(daemon: &Daemon, document: &Document<'_>, path: &str, name: &str) -> Result<(), CommandError> {

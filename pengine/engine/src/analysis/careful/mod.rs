@@ -5,6 +5,7 @@
 
 mod arrivals;
 mod blocked_instances;
+mod data_first;
 mod default_timeouts;
 mod failed_probes;
 mod failed_promotions;
@@ -131,6 +132,7 @@ impl<'c> Schedule<'c> {
             Self::with_kept_primaries,
             Self::with_refusals,
             Self::with_completed_migrations,
+            Self::with_data_first,
             Self::repaired,
             Self::with_detours,
             Self::rebalanced,
@@ -173,6 +175,7 @@ impl<'c> Schedule<'c> {
         let mut reasons = self.run.precautions.pins.values().map(|pin| &pin.reason);
         reasons.any(|reason| matches!(reason, PinReason::Migrating | PinReason::Detour(_) | PinReason::Rebalance))
             || self.run.history.strays.iter().any(|stray| stray.stop.is_some_and(|stop| self.is_in_transition(stop)))
+            || self.run.precautions.bans.contains_key(&BanReason::MissingData)
     }
 
     /// Whether the careful policy could decide otherwise. This needs no other plan, so it also works for an excerpt.
@@ -188,6 +191,7 @@ impl<'c> Schedule<'c> {
             || !blocked_instances::started_again(cluster).is_empty()
             || !idle_remotes::all(self.run.cib, cluster).is_empty()
             || refusals::has_any(cluster)
+            || self.may_start_without_data()
             || migrations::is_any_diverted(cluster)
             || placement::rebalance::requests(cluster).next().is_some()
             || self.may_need_repair()

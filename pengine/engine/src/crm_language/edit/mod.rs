@@ -1,5 +1,6 @@
 //! Small changes of a configuration: removing, renaming, and setting single values.
 
+mod operations;
 mod remove;
 mod rename;
 mod value;
@@ -10,6 +11,7 @@ use super::nearest;
 use crate::base::spelling::suggestion;
 use crate::cib::{EditableCib, ElementId, ElementRef};
 
+pub use operations::{add_advised_monitors, names_monitor};
 pub use remove::remove;
 pub use rename::rename;
 pub use value::{set_value, value};
@@ -116,6 +118,20 @@ mod tests {
                         property cib-bootstrap-options: maintenance-mode=true\n";
         assert_eq!(text(&cib), expected);
         assert!(matches!(value(&cib, "x"), Err(EditError::NoPath { .. })));
+    }
+
+    #[test]
+    fn the_first_setting_of_an_action_adds_its_operation() {
+        let mut cib = cib("primitive a Dummy op monitor interval=10s\nprimitive b Dummy");
+        set_value(&mut cib, "a.start.timeout", Some("120s")).unwrap();
+        set_value(&mut cib, "b.monitor.interval", Some("5s")).unwrap();
+        let expected = "primitive a Dummy op monitor interval=10s op start interval=0s timeout=120s\n\
+                        primitive b Dummy op monitor interval=5s\n";
+        assert_eq!(text(&cib), expected);
+        for (path, value) in [("a.strat.timeout", Some("9s")), ("a.stop.timeout", None), ("a.stop.timeuot", Some("9s"))] {
+            assert!(set_value(&mut cib, path, value).is_err(), "{path}");
+        }
+        assert_eq!(text(&cib), expected);
     }
 
     #[test]

@@ -1,14 +1,19 @@
 //! Shows and sets single values.
 
 use super::EditError;
+use super::operations::{add_operation, ids_of};
 use crate::cib::edit::{Sets, is_resource};
-use crate::cib::{EditableCib, ElementId, ElementRef, attributes_of};
+use crate::cib::{ConfiguredResource, EditableCib, ElementId, ElementRef, attributes_of};
 use crate::crm_language::load::{elements, id_of};
 use crate::crm_language::nearest;
 use crate::crm_language::scores::score_attribute;
 
 /// The parts of resources and constraints that a path may name by their ids.
 const PARTS: [&str; 4] = ["op", "rule", "expression", "resource_set"];
+
+/// The actions that run once. An operation for one of them only has its settings, so the first of these may add it.
+const SINGLE_ACTIONS: [&str; 9] =
+    ["start", "stop", "promote", "demote", "notify", "reload", "reload-agent", "migrate_to", "migrate_from"];
 
 /// A place for a value: an element, the kind of its list if the user names one, and the name.
 struct ValuePath<'p> {
@@ -86,6 +91,9 @@ pub fn value(cib: &EditableCib, path: &str) -> Result<Option<String>, EditError>
 /// If the path names no element, or one without attributes.
 pub fn set_value(cib: &mut EditableCib, path: &str, value: Option<&str>) -> Result<(), EditError> {
     let place = value_path(cib, path)?;
+    if let Some(value) = value {
+        add_missing_operation(cib, &place, value);
+    }
     if let Some((element, name)) = xml_attribute(cib, &place)? {
         match value {
             Some(value) if name == "score" => cib.tree_mut().set(element, name, &score_attribute(value).1),
@@ -111,6 +119,26 @@ pub fn set_value(cib: &mut EditableCib, path: &str, value: Option<&str>) -> Resu
         return Err(EditError::NoAttributes { id });
     }
     Ok(())
+}
+
+/// Adds the operation that a path such as `web.start.timeout` names, if the resource lacks it. A monitor begins with its interval.
+fn add_missing_operation(cib: &mut EditableCib, path: &ValuePath<'_>, value: &str) {
+    let resource = cib.element(path.element);
+    let Some((action, name)) = path.name.split_once('.').filter(|_| path.list.is_none()) else { return };
+    let interval = match (action, name) {
+        ("monitor", "interval") => value,
+        (_, "timeout" | "on-fail") if SINGLE_ACTIONS.contains(&action) => "0s",
+        _ => return,
+    };
+    // An operation of its own would hide all settings of the template's, and shared operations belong to others, too.
+    let owners = ConfiguredResource::of(resource).template().into_iter().chain([resource]);
+    let lists = Vec::from_iter(owners.filter_map(|owner| owner.child("operations")));
+    let is_known =
+        lists.iter().any(|list| list.attr("id-ref").is_some() || list.children().any(|op| op.attr("name") == Some(action)));
+    if matches!(resource.name(), "primitive" | "template") && !is_known && pair(cib, path).is_none() {
+        let mut ids = ids_of(cib);
+        add_operation(cib, &mut ids, path.element, action, interval);
+    }
 }
 
 /// Returns the XML attribute that a path names: of a constraint, or of an operation, as in `web.monitor.timeout`.

@@ -69,6 +69,7 @@ pub(super) fn precaution_text(reason: BanReason) -> &'static str {
         BanReason::ArrivingPartner => "a resource that it must stay apart from is migrating there",
         BanReason::RefusedMigration => "its live migration there was refused, and is not retried until a cleanup",
         BanReason::ColdStart => "the cluster has just started, and waits for the node of the last primary",
+        BanReason::MissingData => "the file system that has its data is not mounted there",
         BanReason::HeldPrimary => "the present primary can't be demoted",
         BanReason::AbsentRemote => "the cluster has not reconnected to the remote node yet",
         BanReason::FailedStop => "its stop has failed there, and it is blocked until a cleanup",

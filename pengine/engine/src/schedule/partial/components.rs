@@ -7,7 +7,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::known::{ATTRIBUTE_NAMES, is_known};
 use super::names::{ByStem, is_pattern, stem, subject};
-use crate::cib::{Cib, ElementId, ElementRef, TieGraph, TieKind};
+use crate::cib::{Cib, ElementId, ElementRef, TieGraph, TieKind, untied_data_uses};
 
 /// The sections of the configuration whose children belong to components.
 pub(super) const SECTIONS: [&str; 3] = ["resources", "constraints", "tags"];
@@ -56,6 +56,11 @@ impl Components {
             section.descendants().for_each(|element| links.link_reference(COMMON_SET, element));
         }
         links.link_constraints(&TieGraph::of(cib.root(), |kind| !matches!(kind, TieKind::Whole | TieKind::Group)), &elements);
+        // A precaution places a service by the file system that has its data.
+        for data in untied_data_uses(cib.root()) {
+            let set = *links.by_stem.get(stem(data.service))?;
+            data.file_systems.into_iter().for_each(|name| links.link(set, name));
+        }
         let components = links.finish(&elements);
         (!components.time_readers.contains(&ComponentId::COMMON)).then_some(components)
     }

@@ -50,7 +50,12 @@ pub fn read<'c>(run: &mut SchedulerState<'c>, constraint: Constraint<'c>) {
 /// Adds the bans of the precautions, as if they were the last constraints.
 pub fn add_precautions(run: &mut SchedulerState<'_>) {
     for (reason, places) in run.precautions.bans.clone() {
-        for resource in run.cluster.top.clone() {
+        let mut banned = run.cluster.top.clone();
+        // The members of a group that come before it don't need the data, and may be running.
+        if reason == BanReason::MissingData {
+            banned = banned.into_iter().flat_map(|top| run.cluster.leaves(top)).collect();
+        }
+        for resource in banned {
             let leaves = run.cluster.leaves(resource);
             let names: BTreeSet<&String> = leaves.iter().filter_map(|&leaf| places.get(&run[leaf].xml_id)).flatten().collect();
             for node in names.into_iter().filter_map(|name| run.cluster.node_named(name)).collect::<Vec<_>>() {
