@@ -1,6 +1,9 @@
 //! The deadlines for a disk that hangs. After them it counts as full, until it has caught up (NODE-60).
 
-use crate::core::{Core, Now};
+use pengine_control::Refusal;
+use pengine_controller::rejection::Rejection;
+
+use crate::core::{Answer, Core, Now};
 
 /// How long a disk may take for one write, in milliseconds.
 pub(crate) const DISK_PATIENCE_MS: u64 = 10_000;
@@ -11,9 +14,20 @@ const LOOK_MS: u64 = 1_000;
 
 /// The error of such a disk.
 pub(crate) const DISK_HANGS: &str = "the disk hangs";
-/// What a refusal adds while such a disk may have the change. Nobody can take back a write that has begun.
-pub(crate) const CHANGE_MAY_RETURN: &str =
-    "If a node crashes before its disk has caught up, the change can still take effect, so check the configuration after a crash";
+
+/// Whether an answer refuses a change because it could not be saved.
+pub(crate) fn is_unsaved(answer: &Answer) -> bool {
+    matches!(answer, Answer::Refused(Rejection::General(Refusal::NotSaved { .. })))
+}
+
+/// Adds to such a refusal that a disk may have the change. Nobody can take back a write that has begun.
+pub(crate) fn note_open_write(answer: &mut Answer) {
+    if let Answer::Refused(Rejection::General(Refusal::NotSaved { reason, may_return })) = answer {
+        *may_return = true;
+        *reason += ". The change is not in effect now. If a node crashes before its disk has caught up, it can still take effect, and \
+                    'pengine status' then says so";
+    }
+}
 
 /// How long the change that a core is saving may wait for a disk, in milliseconds.
 pub(crate) fn save_patience_ms(core: &Core) -> u64 {

@@ -11,9 +11,9 @@ use pengine_controller::{Controller, Input, Output};
 use crate::alerts::{self, Alerts};
 use crate::core::{
     ActionLogger, Answer, Attributes, Banishment, ChannelEvent, Continuation, Core, CoreInput, CoreOutput, Document, NodeDetails,
-    Now, ProcessExit, RequestId, RequestSource, ResumeState, SaveDemand, Settings, StateChange, Step, Takeover, Tickets, metric,
+    Now, ProcessExit, RequestId, RequestSource, ResumeState, Settings, StateChange, Step, Takeover, Tickets, metric,
 };
-use crate::disk_watch::{CHANGE_MAY_RETURN, DISK_HANGS, DiskDelay, DiskWatch, save_patience_ms};
+use crate::disk_watch::{DISK_HANGS, DiskDelay, DiskWatch, note_open_write, save_patience_ms};
 use crate::node::{Memo, MemoEntry, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
 
@@ -129,6 +129,9 @@ impl StandaloneNode {
                 if let Answer::Metrics(text) = &mut *answer {
                     *text += &self.worker_metrics();
                 }
+                if self.disk.is_busy() {
+                    note_open_write(&mut answer);
+                }
                 effects.push(NodeEffect::Reply(address.request, reply_for(address, *answer)));
             }
             CoreOutput::Save { version, xml } => {
@@ -198,9 +201,7 @@ impl StandaloneNode {
             self.controller.core_mut().note_disk(&self.name, Some(DISK_HANGS.to_owned()));
         }
         if let Some((version, _)) = self.open_save().filter(|&(_, until_ms)| until_ms <= now.monotonic_ms) {
-            let is_refused = self.controller.core().save_demand() != SaveDemand::Prompt;
-            let reason = if is_refused { format!("{DISK_HANGS}. {CHANGE_MAY_RETURN}") } else { DISK_HANGS.to_owned() };
-            self.run(now, Input::Core(CoreInput::Saved(version, Err(reason))), effects);
+            self.run(now, Input::Core(CoreInput::Saved(version, Err(DISK_HANGS.to_owned()))), effects);
         }
     }
 

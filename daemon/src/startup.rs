@@ -384,6 +384,9 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
     for skipped in &loaded.skipped {
         error!("{skipped}");
     }
+    if let Some(document) = &mut loaded.document {
+        disk::hold_after_damage(&mut store, document)?;
+    }
     let archive = Archive::open(&options.state, options.inputs).map_err(StartError::io("can't keep inputs of transitions"))?;
     let file = options.cib.clone().map(|path| CibFile::new(path, &store));
     match (&loaded.document, &file) {

@@ -2,11 +2,12 @@
 
 use std::fs;
 use std::os::unix::net::UnixDatagram;
+use std::path::PathBuf;
 use std::process::Command;
 use std::thread::sleep;
 use std::time::Duration;
 
-use crate::support::{Home, cib_of, is_idle, primitive, resource, wait_for};
+use crate::support::{Home, cib_of, is_idle, pengine, primitive, resource, wait_for};
 use pengine::{Cib, Settings, schedule};
 use rustix::process::{Pid, Signal, kill_process};
 
@@ -107,21 +108,62 @@ fn a_hang_up_keeps_what_agents_have_recorded() {
 }
 
 #[test]
-fn a_damaged_configuration_is_logged_and_the_previous_one_used() {
+fn a_damaged_configuration_starts_nothing_until_its_maintenance_ends() {
+    let home = Home::new(&cib_of(&["web", "batch"]));
+    let mut daemon = home.start(&[]);
+    daemon.status_with_running(&["web", "batch"]);
+    let pengine = |line: &str| output_of(&home, line);
+    pengine("resource stop batch --wait");
+    assert!(daemon.terminate().success());
+    let newest = newest_generation(&home);
+    let text = fs::read(&newest).unwrap();
+    fs::write(newest, &text[..text.len() / 2]).unwrap();
+
+    let mut daemon = home.start(&[]);
+    daemon.status_when("maintenance", |status| is_idle(status) && status.maintenance_mode);
+    assert!(home.processes_of("batch").is_empty());
+    assert!(home.log().contains("is damaged, and an earlier one is used"), "{}", home.log());
+    assert!(pengine("status --nagios").contains("CRITICAL") && pengine("status").contains("was damaged"));
+    pengine("property maintenance-mode=false --wait");
+    daemon.status_with_running(&["web", "batch"]);
+    pengine("property maintenance-mode=true");
+    assert!(!pengine("status").contains("was damaged"));
+    pengine("property maintenance-mode=false");
+    assert!(daemon.terminate().success());
+}
+
+#[test]
+fn a_change_that_was_never_acknowledged_is_a_problem_until_it_is_dismissed() {
     let home = Home::new(&cib_of(&["web"]));
     let mut daemon = home.start(&[]);
     daemon.status_with_running(&["web"]);
+    let pengine = |line: &str| output_of(&home, line);
+    pengine("resource stop web --wait");
     daemon.crash();
-    let mut generations: Vec<_> =
-        fs::read_dir(home.state().join("configuration")).unwrap().map(|entry| entry.unwrap().path()).collect();
-    generations.retain(|path| path.extension().is_some_and(|end| end == "xml"));
-    let newest = generations.iter().max().unwrap();
-    let text = fs::read(newest).unwrap();
-    fs::write(newest, &text[..text.len() / 2]).unwrap();
+    // This is what a crash between the rename of the file and the end of its sync leaves.
+    let mark = newest_generation(&home).display().to_string().replace("generation-", "unacknowledged-").replace(".xml", "");
+    fs::write(mark, "").unwrap();
+
+    let daemon = home.start(&[]);
+    let status = wait_for("the problem", || Some(pengine("status --nagios")).filter(|text| text.contains("never acknowledged")));
+    let check = status.split('\'').find_map(|part| part.strip_prefix("pengine ")).unwrap();
+    assert!(pengine(check).contains("target-role=Stopped"), "{status}");
+    pengine("node attribute delete alice unacknowledged-change");
+    daemon.crash();
     let mut daemon = home.start(&[]);
-    daemon.status_with_running(&["web"]);
-    assert!(home.log().contains("is damaged, and an earlier one is used"), "{}", home.log());
+    daemon.status_when("rest", is_idle);
+    assert!(!pengine("status").contains("never acknowledged"));
     assert!(daemon.terminate().success());
+}
+
+fn newest_generation(home: &Home) -> PathBuf {
+    let files = fs::read_dir(home.state().join("configuration")).unwrap().map(|entry| entry.unwrap().path());
+    files.filter(|path| path.extension().is_some_and(|end| end == "xml")).max().unwrap()
+}
+
+fn output_of(home: &Home, line: &str) -> String {
+    let output = Command::new(pengine()).arg("--socket").arg(home.socket()).args(line.split(' ')).output().unwrap();
+    String::from_utf8(output.stdout).unwrap()
 }
 
 #[test]

@@ -35,7 +35,7 @@ impl Setback {
     fn of_change(problem: Problem) -> Self {
         match &problem {
             Problem::Daemon(ClientError::Refused(Refusal::Stale { .. })) => Self::Overtaken,
-            Problem::Daemon(ClientError::Refused(Refusal::CoordinatorLost)) => Self::Unconfirmed(problem),
+            Problem::Daemon(ClientError::Refused(refusal)) if refusal.is_uncertain() => Self::Unconfirmed(problem),
             Problem::Daemon(ClientError::Refused(_) | ClientError::Unreachable { .. } | ClientError::NotAllowed { .. }) => {
                 Self::Failed(problem)
             }

@@ -3,12 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use pengine_control::{Refusal, Version};
-use pengine_controller::rejection::Rejection;
+use pengine_control::Version;
 
 use super::NodeId;
-use crate::core::{Answer, CoreOutput, Now};
-use crate::disk_watch::{CHANGE_MAY_RETURN, SHORT_DISK_PATIENCE_MS};
+use crate::core::{CoreOutput, Now};
+use crate::disk_watch::{SHORT_DISK_PATIENCE_MS, is_unsaved, note_open_write};
 
 /// The configurations that were given up, and that nodes may still have on their disks.
 #[derive(Debug, Clone, Default)]
@@ -17,12 +16,6 @@ pub(super) struct Withdrawals {
     refusals: Vec<CoreOutput>,
     /// When the wait for the missing reports ends, in milliseconds.
     until_ms: u64,
-}
-
-/// The reason of a refusal because a change could not be saved.
-fn reason_in(effect: &mut CoreOutput) -> Option<&mut String> {
-    let CoreOutput::Answer(_, answer) = effect else { return None };
-    if let Answer::Refused(Rejection::General(Refusal::NotSaved { reason })) = &mut **answer { Some(reason) } else { None }
 }
 
 impl Withdrawals {
@@ -35,8 +28,8 @@ impl Withdrawals {
     }
 
     /// Returns an effect, unless it is a refusal that has to wait.
-    pub(super) fn pass(&mut self, mut effect: CoreOutput) -> Option<CoreOutput> {
-        if self.missing.is_empty() || reason_in(&mut effect).is_none() {
+    pub(super) fn pass(&mut self, effect: CoreOutput) -> Option<CoreOutput> {
+        if self.missing.is_empty() || !matches!(&effect, CoreOutput::Answer(_, answer) if is_unsaved(answer)) {
             return Some(effect);
         }
         self.refusals.push(effect);
@@ -52,7 +45,11 @@ impl Withdrawals {
         if self.until_ms > now.monotonic_ms {
             return Vec::new();
         }
-        self.refusals.iter_mut().filter_map(reason_in).for_each(|reason| *reason = format!("{reason}. {CHANGE_MAY_RETURN}"));
+        for refusal in &mut self.refusals {
+            if let CoreOutput::Answer(_, answer) = refusal {
+                note_open_write(answer);
+            }
+        }
         std::mem::take(&mut self.refusals)
     }
 

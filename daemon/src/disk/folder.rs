@@ -36,13 +36,16 @@ pub(super) fn create(folder: &Path, access: Access) -> io::Result<()> {
 pub(super) fn numbered(folder: &Path, prefix: &str) -> io::Result<Vec<(u64, PathBuf)>> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder)? {
-        let entry = entry?;
-        let name = entry.file_name();
-        let number = name.to_str().and_then(|name| leading_number(name.strip_prefix(prefix)?));
-        files.extend(number.map(|number| (number, entry.path())));
+        let path = entry?.path();
+        files.extend(number_of(&path, prefix).map(|number| (number, path)));
     }
     files.sort();
     Ok(files)
+}
+
+/// The number of such a file.
+pub(super) fn number_of(file: &Path, prefix: &str) -> Option<u64> {
+    leading_number(file.file_name()?.to_str()?.strip_prefix(prefix)?)
 }
 
 fn leading_number(text: &str) -> Option<u64> {

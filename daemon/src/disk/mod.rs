@@ -4,8 +4,8 @@ pub use crate::former_paths::disk::*;
 
 mod action_log;
 mod archive;
-mod aside_notice;
 mod cib_file;
+mod damage;
 mod destroyed;
 mod evidence;
 mod folder;
@@ -13,6 +13,8 @@ mod generations;
 mod instances;
 mod lock;
 mod newest_generation;
+mod notices;
+mod open_saves;
 mod pacemaker_file;
 mod previous_mode;
 #[cfg(test)]
@@ -26,6 +28,7 @@ mod store;
 mod term_record;
 mod writer_end;
 
+use std::collections::VecDeque;
 use std::io;
 use std::path::Path;
 
@@ -40,12 +43,14 @@ pub(crate) use action_log::ActionLogWriter;
 pub use action_log::append_to_action_log;
 pub use archive::Archive;
 pub use cib_file::{CibFile, ConfigurationError, EMPTY, first_configuration};
+pub(crate) use damage::hold_after_damage;
 pub(crate) use destroyed::set_aside;
 pub(crate) use evidence::EvidenceStore;
 pub(crate) use generations::saved_configurations;
 pub use instances::InstanceStore;
 pub use lock::{Lock, LockError};
 pub(crate) use newest_generation::NewestGeneration;
+use open_saves::{OpenSaves, is_older};
 pub(crate) use pacemaker_file::PacemakerFile;
 pub use previous_mode::PreviousMode;
 pub(crate) use retirement::{forget_secrets, masked_input};
@@ -169,13 +174,19 @@ fn save_all(
             file.update(store, xml);
         }
     };
+    let (mut open_saves, unacknowledged) = OpenSaves::of(&store);
+    if let Some(change) = unacknowledged {
+        warn!("the last daemon ended while it was saving change {change}, and never acknowledged it");
+        notices::post_unacknowledged(inbox, change);
+    }
     update(&copy, &store);
     let mut record = TermRecord::new(store.term());
     let mut newest = NewestGeneration::default();
-    while let Some(what) = waiting.blocking_recv() {
+    let mut queue = VecDeque::new();
+    while let Some(what) = queue.pop_front().or_else(|| waiting.blocking_recv()) {
         match what {
             SaveRequest::Configuration(version, xml) => {
-                let saved = store.save(&xml);
+                let saved = open_saves.save(&mut store, version, &xml);
                 if newest.must_go_after(version, saved.is_ok())
                     && let Err(error) = store.remove_newest()
                 {
@@ -188,7 +199,17 @@ fn save_all(
                 let is_saved = saved.is_ok();
                 let result = record.configuration_saved(saved, |last| store.keep_term(last));
                 let result = result.map_err(|error| not_saved(&error, store.folder()));
+                queue.extend(std::iter::from_fn(|| waiting.try_recv().ok()));
+                // If the node has given up on a slow disk, the configuration that is in effect is waiting behind this one.
+                let is_withdrawn =
+                    queue.iter().any(|next| matches!(next, SaveRequest::Configuration(next, _) if is_older(*next, version)));
+                if !is_withdrawn {
+                    OpenSaves::close(&store);
+                }
                 inbox.send_blocking(NodeEvent::Saved(version, result));
+                if is_saved && queue.is_empty() {
+                    OpenSaves::sync(&store);
+                }
                 if is_saved {
                     copy = copy.map(|(file, _)| (file, xml));
                     update(&copy, &store);
@@ -197,12 +218,12 @@ fn save_all(
             SaveRequest::Aside(version, xml) => match store.keep_aside(&xml) {
                 Ok(path) => {
                     warn!("configuration {version}, which was replaced, is kept in {}", path.display());
-                    aside_notice::post(inbox, &path);
+                    notices::post_aside(inbox, &path);
                 }
                 Err(error) => {
                     error!("configuration {version}, which was replaced, can't be kept: {error}");
                     // The generations still have it.
-                    store.newest().into_iter().for_each(|path| aside_notice::post(inbox, path));
+                    store.newest().into_iter().for_each(|path| notices::post_aside(inbox, path));
                 }
             },
             SaveRequest::Term(last) => {

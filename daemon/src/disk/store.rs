@@ -37,6 +37,8 @@ pub struct Store {
     most: usize,
     /// The number of the next one.
     next: u64,
+    /// The file of the newest generation, if that is damaged.
+    damaged_newest: Option<PathBuf>,
 }
 
 /// What a store held when it was opened.
@@ -95,11 +97,15 @@ impl Store {
         let is_first_start = files.is_empty();
         let whole_so_far =
             files.into_iter().map(|(_, path)| path).filter(|path| path.extension().is_some_and(|end| end == "xml"));
-        let mut store = Self { generations: whole_so_far.collect(), folder, most, next };
+        let mut store = Self { generations: whole_so_far.collect(), folder, most, next, damaged_newest: None };
         let loaded = store.load().map_err(|source| StoreError::Io { folder: store.folder.clone(), source })?;
         if loaded.document.is_none() && !is_first_start {
             return Err(StoreError::NoneWhole { folder: store.folder });
         }
+        let files =
+            folder::numbered(&store.folder, PREFIX).map_err(|source| StoreError::Io { folder: store.folder.clone(), source })?;
+        store.damaged_newest =
+            files.into_iter().next_back().filter(|&(number, _)| Some(number) > store.newest_number()).map(|(_, path)| path);
         Ok((store, loaded))
     }
 
@@ -146,6 +152,7 @@ impl Store {
         let contents = [document.as_bytes(), &trailer(document.as_bytes()).into_bytes()];
         let path = folder::write(&self.folder, &name, &contents, Durability::Durable)?;
         self.generations.push_back(path);
+        self.damaged_newest = None;
         while self.generations.len() > self.most {
             let Some(oldest) = self.generations.pop_front() else { break };
             if let Err(error) = fs::remove_file(&oldest) {
@@ -160,6 +167,21 @@ impl Store {
     /// The file of the newest generation.
     pub(super) fn newest(&self) -> Option<&Path> {
         self.generations.back().map(PathBuf::as_path)
+    }
+
+    /// Its number.
+    pub(super) fn newest_number(&self) -> Option<u64> {
+        folder::number_of(self.newest()?, PREFIX)
+    }
+
+    /// The number that the next generation gets.
+    pub(super) fn next_number(&self) -> u64 {
+        self.next
+    }
+
+    /// A damaged file that is newer than all generations.
+    pub(super) fn damaged_newest(&self) -> Option<&Path> {
+        self.damaged_newest.as_deref()
     }
 
     /// Removes the newest generation, which needs no free space. The only one stays.

@@ -11,7 +11,6 @@ use pengine_controller::verdict::compat::from_reply;
 use super::site::{name, xml_of};
 use super::world::World;
 use crate::core::{Author, RequestId, RequestSource};
-use crate::disk_watch::CHANGE_MAY_RETURN;
 use crate::node::NodeEvent;
 
 /// How long a tool waits for its answer, in milliseconds.
@@ -61,7 +60,7 @@ pub fn replacement(configuration: &str) -> Change {
 /// Whether a reply promises that a change never takes effect (NODE-20).
 pub fn is_certain_refusal(reply: &Reply) -> bool {
     match reply {
-        Reply::Refused(Refusal::NotSaved { reason }) => !reason.contains(CHANGE_MAY_RETURN),
+        Reply::Refused(Refusal::NotSaved { may_return, .. }) => !may_return,
         reply => *reply == Reply::Refused(Refusal::NoQuorum),
     }
 }

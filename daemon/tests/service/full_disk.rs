@@ -36,7 +36,7 @@ fn services_go_on_and_the_configuration_stays_as_it_is() {
     namespace.run("test -s /run/resource-agents/Service-web.pid").unwrap();
 
     let reply = change(&mut daemon.client(), "1");
-    let Err(ClientError::Refused(Refusal::NotSaved { reason })) = &reply else { panic!("{reply:?}") };
+    let Err(ClientError::Refused(Refusal::NotSaved { reason, may_return: false })) = &reply else { panic!("{reply:?}") };
     assert!(reason.starts_with("the disk is full; make room for "), "{reason}");
     namespace.run(&format!("rm {state}/filling")).unwrap();
     let reply = change(&mut daemon.client(), "2");

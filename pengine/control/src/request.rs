@@ -352,10 +352,13 @@ pub enum Refusal {
         reason: String,
     },
     /// The change can't be written to the disk, so it is not made.
-    #[error("the change is not made, because it could not be saved: {reason}")]
+    #[error("{}: {reason}", if *may_return { "the outcome is unknown, because saving the change has neither ended nor failed" } else { "the change is not made, because it could not be saved" })]
     NotSaved {
         /// The error of the operating system.
         reason: String,
+        /// A disk that hangs may have it nevertheless. It then takes effect if that node crashes.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        may_return: bool,
     },
     /// There is no quorum.
     #[error(
@@ -363,11 +366,21 @@ pub enum Refusal {
     )]
     NoQuorum,
     /// The coordinator was lost, or its term ended, before it confirmed the change.
-    #[error("a node joined or left before the cluster confirmed the change; check whether it was made, and repeat it if not")]
+    #[error(
+        "the outcome is unknown, because a node joined or left before the cluster confirmed the change; check whether it was made, and repeat it if not"
+    )]
     CoordinatorLost,
     /// The daemon is about to end.
     #[error("the daemon is shutting down")]
     ShuttingDown,
+}
+
+impl Refusal {
+    /// Whether the change may take effect nevertheless.
+    #[must_use]
+    pub fn is_uncertain(&self) -> bool {
+        matches!(self, Self::NotSaved { may_return: true, .. } | Self::CoordinatorLost)
+    }
 }
 
 #[cfg(test)]

@@ -71,6 +71,7 @@ pub(super) fn reply(request: ElementRef<'_>, outcome: Result<&str, &ToolError>) 
         Err(status::OUTDATED) => "-205",
         Err(status::UNUSABLE) => "-203",
         Err(exit_status::NOT_ALLOWED) => "-13",
+        Err(exit_status::OUTCOME_UNKNOWN) => "-62",
         Err(_) => "-201",
     };
     let echoed = ["cib_op", "cib_callid", "cib_callopt"].into_iter().filter_map(|name| Some((name, request.attr(name)?)));

@@ -64,7 +64,8 @@ Exit status of the commands that control a running cluster:
    74  the output can't be written
    77  permission denied
   102  the daemon can't be reached, or has exited
-  105  there is no such node, resource, attribute or section";
+  105  there is no such node, resource, attribute or section
+  112  the outcome is unknown: the change may or may not take effect";
 
 /// The daemon gets this long to save a change, however little is left of `--timeout`.
 const SHORTEST_PATIENCE: Duration = Duration::from_secs(1);
@@ -204,7 +205,8 @@ impl Daemon {
         deadline: Option<Instant>,
     ) -> Result<(Reply, ReplyDetails), CommandError> {
         let mut client = if request.needs_write() { self.connect_to_change()? } else { self.connect_with_timeout()? };
-        let Some(deadline) = deadline else { return Ok(client.ask_with(request, options)?) };
+        let failure = |error| failure_of(request.needs_write(), error);
+        let Some(deadline) = deadline else { return client.ask_with(request, options).map_err(failure) };
         client.set_patience(Some(deadline.saturating_duration_since(Instant::now()).max(SHORTEST_PATIENCE)))?;
         client.ask_with(request, options).map_err(|error| match error {
             ClientError::Silent { .. } => CommandError::new(
@@ -212,7 +214,7 @@ impl Daemon {
                 "the timeout has expired, and the change is not saved yet. The cluster may still be stopping the resources that \
                  the change removes, and will save the change once they have stopped; see 'pengine status'",
             ),
-            error => error.into(),
+            error => failure(error),
         })
     }
 
@@ -247,7 +249,7 @@ impl Daemon {
                     "the running daemon is too old for this command; update pengined, and restart it",
                 )
             },
-            error => error.into(),
+            error => failure_of(is_change, error),
         })
     }
 
@@ -322,6 +324,16 @@ impl From<ClientError> for CommandError {
         let is_too_old = matches!(&error, ClientError::Refused(Refusal::Invalid { reason }) if reason.starts_with(TOO_OLD));
         Self { is_stale, is_too_old, ..Self::new(error.exit_status(), error) }
     }
+}
+
+/// The error of a request that was sent. If the answer to a change is missing, the daemon may have made it.
+fn failure_of(is_change: bool, error: ClientError) -> CommandError {
+    if !is_change || !matches!(error, ClientError::Broken { .. } | ClientError::Silent { .. }) {
+        return error.into();
+    }
+    let problem =
+        format_args!("the outcome is unknown, because {error}. Check whether the change was made, and repeat it if not");
+    CommandError::new(exit_status::OUTCOME_UNKNOWN, problem)
 }
 
 /// Makes the error for a reply that doesn't fit the request.

@@ -95,6 +95,8 @@ pub mod exit_status {
     pub const DISCONNECTED: u8 = 102;
     /// There is no such node, resource, attribute or section.
     pub const NO_SUCH: u8 = 105;
+    /// The change may or may not take effect.
+    pub const OUTCOME_UNKNOWN: u8 = 112;
 }
 
 impl ClientError {
@@ -105,6 +107,7 @@ impl ClientError {
             Self::Unreachable { .. } | Self::Broken { .. } | Self::Silent { .. } => exit_status::DISCONNECTED,
             Self::NotAllowed { .. } | Self::Refused(Refusal::NotAllowed) => exit_status::NOT_ALLOWED,
             Self::Refused(Refusal::Unknown { .. }) => exit_status::NO_SUCH,
+            Self::Refused(refusal) if refusal.is_uncertain() => exit_status::OUTCOME_UNKNOWN,
             Self::NotUnderstood(_) | Self::OffTopic(_) | Self::Refused(_) => exit_status::FAILED,
         }
     }

@@ -263,7 +263,7 @@ fn names<'n>(all: impl IntoIterator<Item = &'n String>) -> String {
 
 impl From<Risk> for Rejection {
     fn from(risk: Risk) -> Self {
-        Refusal::NotSaved { reason: risk.to_string() }.into()
+        Refusal::NotSaved { reason: risk.to_string(), may_return: false }.into()
     }
 }
 

@@ -233,6 +233,13 @@ pub enum IssueKind {
     },
     /// A daemon of another version has reported it in its own words.
     Reported(Problem),
+    /// The cluster is in maintenance, because it runs with an earlier configuration in place of a damaged one.
+    DamagedConfiguration,
+    /// The daemon of a node has ended while it was saving the change with this number.
+    UnacknowledgedChange {
+        node: String,
+        change: String,
+    },
 }
 
 /// What has become of a resource after a failure.
@@ -352,6 +359,7 @@ impl Issue {
             | Kind::UnconnectedRemote { node }
             | Kind::UnsavedConfiguration { node, .. }
             | Kind::ConfigurationSetAside { node, .. }
+            | Kind::UnacknowledgedChange { node, .. }
             | Kind::Rolling { node, .. }
             | Kind::CannotLeave { node }
             | Kind::FencingLoop { node, .. }
@@ -372,6 +380,7 @@ impl Issue {
             | Kind::UselessWatchdogs(_)
             | Kind::Probing
             | Kind::AllStopped
+            | Kind::DamagedConfiguration
             | Kind::ClusterMaintenance
             | Kind::FencingDisabled => "",
         }

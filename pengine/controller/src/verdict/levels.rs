@@ -22,6 +22,7 @@ impl Issue {
             | IssueKind::FencingCostsQuorum { .. }
             | IssueKind::FailedFencing { .. }
             | IssueKind::NoFenceDevice { .. }
+            | IssueKind::DamagedConfiguration
             | IssueKind::Failed { aftermath: Aftermath::Blocked | Aftermath::NotRecovered, .. }
             | IssueKind::Faulty { is_blocked: true, .. }
             | IssueKind::RepeatedActions { .. } => true,

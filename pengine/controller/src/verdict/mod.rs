@@ -5,6 +5,7 @@
 mod absent_remotes;
 mod bans;
 pub mod compat;
+mod doubts;
 mod evidence;
 mod failures;
 mod issue;
@@ -26,6 +27,8 @@ use pengine::outcome::MissingVotes;
 use pengine::wanted::{Hindrance, Shortfall, Wanted};
 use serde::{Deserialize, Serialize};
 
+pub(crate) use doubts::maintenance_after_damage;
+pub use doubts::{AFTER_DAMAGE, UNACKNOWLEDGED};
 pub use evidence::{evidence_for, evidence_for_causes, evidence_on, evidence_on_some};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};

@@ -92,6 +92,7 @@ impl Verdict {
         issues.extend(redundancy.iter().flat_map(|redundancy| replicas::issues(redundancy, status)));
         issues.extend(replicas::may_need_repair(cib, settings, &issues));
         issues.extend(unmanaged(status));
+        issues.extend(super::doubts::problems(cib));
         issues.extend(super::set_aside::notes(cib));
         issues.extend(super::pauses::notes(cib, stops_all));
         let ticket_note = |resource| Issue::note(IssueKind::MissingTicket { resource }, Remedy::ShowTickets);

@@ -273,6 +273,16 @@ impl fmt::Display for IssueKind {
                 pengine_command(&["configure", "diff", "--file", file]),
                 pengine_command(&["node", "attribute", "delete", node, super::SET_ASIDE]),
             ),
+            Self::DamagedConfiguration => "the newest saved configuration was damaged, so the cluster uses an earlier one, and has put \
+                itself into maintenance. The last changes are lost, perhaps the stop of a resource; the daemon's log names the damaged \
+                file. Repeat those changes, and then end the maintenance"
+                .to_owned(),
+            Self::UnacknowledgedChange { node, change } => format!(
+                "pengined on {node} ended while it was saving change {change}, and never acknowledged it. That change may be in effect \
+                 even if its command has failed. Check it with '{}', and then dismiss this problem with '{}'",
+                pengine_command(&["configure", "diff", change]),
+                pengine_command(&["node", "attribute", "delete", node, super::UNACKNOWLEDGED]),
+            ),
             Self::RecentFencing { node, at, offset_s, is_confirmed } => {
                 let time = TimeZone::default().format(at.saturating_add(i64::from(*offset_s)), "%F %T");
                 if *is_confirmed {

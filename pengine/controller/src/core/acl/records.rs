@@ -7,7 +7,7 @@ use pengine_control::{AgentRequest, Change, NodeChange};
 use crate::core::change::records::is_own_record;
 use crate::core::{Ask, Call, Caller};
 use crate::rejection::Rejection;
-use crate::verdict::SET_ASIDE;
+use crate::verdict::{SET_ASIDE, UNACKNOWLEDGED};
 
 fn is_client(caller: &Caller) -> bool {
     caller.author.is_some() || caller.remote.is_some() || caller.limited.is_some()
@@ -32,8 +32,12 @@ fn check_change(change: &Change) -> Result<(), Rejection> {
 }
 
 fn check_update(name: &str, value: Option<&str>) -> Result<(), Rejection> {
-    // An administrator removes the notice about a configuration that was set aside after reading it.
-    if is_own_record(name) || name == SET_ASIDE && value.is_some() { Err(Rejection::OwnRecord(name.to_owned())) } else { Ok(()) }
+    // An administrator removes a notice about the configuration after reading it.
+    if is_own_record(name) || [SET_ASIDE, UNACKNOWLEDGED].contains(&name) && value.is_some() {
+        Err(Rejection::OwnRecord(name.to_owned()))
+    } else {
+        Ok(())
+    }
 }
 
 /// Fails if an edit of the configuration gives a node a permanent attribute that could be taken for a record.

@@ -41,7 +41,7 @@ use crate::rejection::{Aftermath, Rejection, Risk, StuckRemoval};
 use guard::check_findings;
 use held_changes::HeldChanges;
 use monitor_settings::{monitor_settings, renew_monitors};
-use own_settings::{write_own_options, write_start_states};
+use own_settings::{forget_damage, write_own_options, write_start_states};
 use removal::{check_removal_of_failed, check_stoppable, missing_primitives};
 use replaced_agents::{forget_replaced_agents, new_agents};
 
@@ -381,7 +381,7 @@ impl Configurator {
                          removal, or start them again"
                     )
                 };
-                pending.reply(context, Err(Refusal::NotSaved { reason }.into()));
+                pending.reply(context, Err(Refusal::NotSaved { reason, may_return: false }.into()));
             }
         }
         self.save_next(context);
@@ -469,6 +469,7 @@ pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<D
         corrections = context.members.known(context.settings.has_cluster).reconcile(cib, reconciliation)?;
         check_watchdogs(context, cib)?;
         obstacles::check_new(context, cib)?;
+        forget_damage(cib);
         write_own_options(context, cib);
         if matches!(change, ConfigurationChange::ReconcileNodes) {
             write_start_states(context, cib);

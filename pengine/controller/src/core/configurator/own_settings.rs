@@ -11,6 +11,7 @@ use crate::core::context::Context;
 use crate::core::option::OptionValues;
 use crate::core::{ClusterOption, Document, StartState};
 use crate::rejection::Rejection;
+use crate::verdict::maintenance_after_damage;
 
 /// The version of Pacemaker whose decisions the daemon takes, and its own. Agents compare the first numbers.
 const DC_VERSION: &str = concat!("3.0.2-pengined-", env!("CARGO_PKG_VERSION"));
@@ -69,6 +70,14 @@ pub(super) fn write_own_options(context: &Context, cib: &mut Cib) {
     ];
     for (option, value) in options.into_iter().filter(|&(option, value)| value.is_some() && present.named(option) != value) {
         set_option(&mut Editor::new(cib), option, value, None);
+    }
+}
+
+/// Removes the maintenance that followed a damaged configuration once it is off. Otherwise a later one would inherit its reason.
+pub(super) fn forget_damage(cib: &mut Cib) {
+    let ended = maintenance_after_damage(cib).filter(|pair| !pair.attr("value").is_some_and(is_true));
+    if let Some(pair) = ended.map(ElementRef::element_id) {
+        cib.tree_mut().remove(pair);
     }
 }
 

@@ -134,7 +134,10 @@ impl Configurator {
     /// Refuses the change that waits for a configuration that could not be saved.
     pub(super) fn abandon_removal(&mut self, context: &mut Context, version: Version, reason: &str) {
         if let Some(index) = self.removals.iter().position(|removal| removal.stopping.1 == version) {
-            self.removals.remove(index).requested.reply(context, Err(Refusal::NotSaved { reason: reason.to_owned() }.into()));
+            self.removals
+                .remove(index)
+                .requested
+                .reply(context, Err(Refusal::NotSaved { reason: reason.to_owned(), may_return: false }.into()));
         }
     }
 

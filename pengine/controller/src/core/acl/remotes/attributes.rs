@@ -11,7 +11,7 @@ use crate::core::change::is_promotable;
 use crate::core::change::records::{begins_like, is_own_record};
 use crate::core::known_nodes::configured_nodes;
 use crate::rejection::{Denial, MAX_DELAY_S, PUNCTUATION, require};
-use crate::verdict::SET_ASIDE;
+use crate::verdict::{SET_ASIDE, UNACKNOWLEDGED};
 
 /// The attributes with which the cluster controls a node.
 const SWITCHES: [&str; 7] =
@@ -108,7 +108,7 @@ fn is_reserved(sender: &Sender<'_>, name: &str) -> bool {
     let mut levels = sender.context.document.cib().section("fencing-topology").into_iter().flat_map(ElementRef::children);
     (begins_like(name, "#") && !name.starts_with(HEALTH))
         || is_own_record(name)
-        || name == SET_ASIDE
+        || [SET_ASIDE, UNACKNOWLEDGED].contains(&name)
         || name.starts_with(OF_THE_DAEMON)
         || levels.any(|level| level.attr("target-attribute") == Some(name))
 }
