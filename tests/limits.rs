@@ -2,9 +2,12 @@
 
 use std::fmt::Write as _;
 
-use pengine::simulate::{SessionOptions, simulate};
+use pengine::audit::{Audit, Premises, audit};
+use pengine::careful::{Policy, decide};
+use pengine::explain::{Unknown, explain};
+use pengine::simulate::{SessionOptions, SimulateError, simulate};
 use pengine::transition::{ElementKind, GraphAction};
-use pengine::{Cib, CibError, Limits, Problem, Schedule, Settings, schedule};
+use pengine::{Cib, CibError, Limit, Limits, Planner, Problem, Schedule, Settings, schedule};
 use pengine_tests::REAL_NOW;
 
 /// A cluster of two nodes with these resources, constraints and options.
@@ -54,13 +57,18 @@ fn deep_nesting_does_not_overflow_the_stack() {
     let rule = format!(
         "<rsc_location id='l' rsc='web'>{open}<expression id='e' attribute='x' operation='defined'/>{close}</rsc_location>"
     );
-    assert_eq!(actions(cluster(&primitive("web"), &rule, "")), 3);
+    assert_eq!(refusal(cluster(&primitive("web"), &rule, "")), (Limit::RuleDepth, 99_999));
 }
 
 #[test]
 fn entities_are_not_expanded() {
     let laughs = "<!DOCTYPE cib [<!ENTITY a 'aaaaaaaaaa'><!ENTITY b '&a;&a;&a;&a;&a;&a;&a;&a;&a;&a;'>]><cib validate-with='none'>&b;</cib>";
-    assert!(matches!(Cib::parse(laughs), Err(CibError::NotXml { .. })));
+    assert!(matches!(Cib::parse(laughs), Err(CibError::DocumentType { line: 1, column: 1 })));
+}
+
+#[test]
+fn too_many_xml_nodes_are_refused() {
+    assert_eq!(Cib::parse(cluster("", &"<a/>".repeat(20_000_000), "")).unwrap_err(), CibError::TooManyNodes);
 }
 
 #[test]
@@ -119,7 +127,10 @@ fn circular_references_are_planned() {
     let text = cluster(resources, constraints, "");
     let tags =
         "<tags><tag id='x'><obj_ref id='y'/></tag><tag id='y'><obj_ref id='x'/><obj_ref id='web'/></tag></tags></configuration>";
-    actions(text.replace("</configuration>", tags));
+    let cib = Cib::parse(text.replace("</configuration>", tags)).unwrap();
+    assert_eq!(cib.check_limits(&settings()).unwrap_err().limit, Limit::RuleDepth);
+    // A cluster may have stored that.
+    assert_eq!(starts(&decide(&cib, &settings(), Policy::Careful)), 1);
 }
 
 #[test]
@@ -135,27 +146,100 @@ fn tags_of_tags_are_limited() {
     assert_eq!(actions(text), 3);
 }
 
-#[test]
-fn too_many_instances_are_reported() {
-    let clone = format!(
-        "<clone id='many'><meta_attributes id='m'><nvpair id='max' name='clone-max' value='10000'/><nvpair id='each' \
-         name='clone-node-max' value='10000'/></meta_attributes>{}</clone>",
-        primitive("web")
-    );
-    let cib = Cib::parse(cluster(&clone, "", "")).unwrap();
-    let usual = settings();
-    let planned = schedule(&cib, &usual);
-    let said = |asked, most| Problem::TooManyInstances { resource: "many".to_owned(), asked, most };
-    assert!(problems(&planned).contains(&said(10_000, 1000)));
+/// The limit that a CIB is past, and what it asks for. All that plan for it have to say the same.
+fn refusal(text: String) -> (Limit, u64) {
+    let (mut cib, settings) = (Cib::parse(text).unwrap(), settings());
+    let excess = cib.check_limits(&settings).unwrap_err();
+    assert!(excess.to_string().contains(&format!("the limit '{}' is {}", excess.limit.name(), excess.most)), "{excess}");
+    let planned = schedule(&cib, &settings);
+    assert_eq!((planned.transition().synapses.len(), problems(&planned)), (0, vec![Problem::PastLimit(excess.clone())]));
+    let refused = Some(SimulateError::PastLimit(excess.clone()));
+    assert_eq!(simulate(cib.clone(), &SessionOptions::default()).err(), refused);
+    assert_eq!(Audit::begin_with(&cib, &settings, &Premises::default()).err(), refused);
+    assert_eq!(explain(&cib, &settings, "web", None).err(), Some(Unknown::PastLimit(excess.clone())));
+    assert_eq!(problems(&Planner::default().schedule(&mut cib, &settings)), [Problem::PastLimit(excess.clone())]);
+    (excess.limit, excess.amount)
+}
 
-    let cib = Cib::parse(cluster_of(1000, &clone, "", "")).unwrap();
-    let careful = Settings { limits: Limits { instances: 20, ..Limits::default() }, ..settings() };
-    let planned = schedule(&cib, &careful);
-    assert!(problems(&planned).contains(&said(10_000, 20)));
-    let starts =
-        planned.transition().synapses.into_iter().filter(|synapse| synapse.action.attribute("operation") == Some("start"));
-    // Each instance has a start, and so has the clone.
-    assert_eq!(starts.count(), 21);
+fn is_within_limits(text: String) -> bool {
+    Cib::parse(text).unwrap().check_limits(&settings()).is_ok()
+}
+
+fn clone(id: usize, instances: u32) -> String {
+    format!(
+        "<clone id='c{id}'><meta_attributes id='m{id}'><nvpair id='v{id}' name='clone-max' value='{instances}'/></meta_attributes>{}</clone>",
+        dummy(id)
+    )
+}
+
+#[test]
+fn too_many_instances_are_refused() {
+    assert_eq!(refusal(cluster(&clone(0, 1001), "", "")), (Limit::Instances, 1001));
+    let most: String = (0..100).map(|id| clone(id, 1000)).collect();
+    assert!(is_within_limits(cluster(&most, "", "")));
+    assert_eq!(refusal(cluster(&(most + &clone(100, 1)), "", "")), (Limit::AllInstances, 100_001));
+    let on_each_node = format!("<clone id='c'>{}</clone>", primitive("web"));
+    assert_eq!(refusal(cluster_of(1001, &on_each_node, "", "")), (Limit::Instances, 1001));
+    let defaults = "<rsc_defaults><meta_attributes id='d'><nvpair id='e' name='clone-max' value='5000'/></meta_attributes>\
+                    </rsc_defaults></configuration>";
+    assert_eq!(refusal(cluster(&on_each_node, "", "").replace("</configuration>", defaults)), (Limit::Instances, 5000));
+}
+
+#[test]
+fn a_set_with_too_many_members_is_refused() {
+    let mut tags = String::from("<tags><tag id='t0'><obj_ref id='web'/></tag>");
+    for level in 1..6 {
+        write!(tags, "<tag id='t{level}'>{}</tag>", format!("<obj_ref id='t{}'/>", level - 1).repeat(10)).unwrap();
+    }
+    let with = |more: &str| {
+        let order = format!("<rsc_order id='o'><resource_set id='s'><resource_ref id='t5'/>{more}</resource_set></rsc_order>");
+        cluster(&(primitive("web") + &primitive("db")), &order, "")
+            .replace("</configuration>", &format!("{tags}</tags></configuration>"))
+    };
+    assert!(is_within_limits(with("")));
+    assert_eq!(refusal(with("<resource_ref id='db'/>")), (Limit::SetMembers, 100_001));
+}
+
+#[test]
+fn a_rule_with_too_many_conditions_is_refused() {
+    let ban = |conditions: &str| {
+        cluster(
+            &primitive("web"),
+            &format!("<rsc_location id='l' rsc='web'><rule id='r' score='-INFINITY'>{conditions}</rule></rsc_location>"),
+            "",
+        )
+    };
+    let condition = "<expression id='e' attribute='#uname' operation='defined'/>";
+    // The ban holds, so there are only the probes.
+    assert_eq!(actions(ban(&condition.repeat(100_000))), 2);
+    assert_eq!(refusal(ban(&condition.repeat(100_001))), (Limit::RuleConditions, 100_001));
+    let mut doubling = format!("<rule id='r0'>{condition}</rule>");
+    for level in 1..100 {
+        write!(doubling, "<rule id='r{level}'>{}</rule>", format!("<rule id-ref='r{}'/>", level - 1).repeat(2)).unwrap();
+    }
+    assert_eq!(refusal(ban(&doubling)), (Limit::RuleConditions, u64::MAX));
+    assert_eq!(refusal(ban("<rule id-ref='r'/>")), (Limit::RuleDepth, u64::MAX));
+}
+
+#[test]
+fn a_planner_notices_a_change_past_a_limit() {
+    let (mut cib, settings, mut planner) = (Cib::parse(cluster(&clone(0, 2), "", "")).unwrap(), settings(), Planner::default());
+    assert_eq!(starts(&planner.schedule(&mut cib, &settings)), 2);
+    let pair = cib.find_unique("nvpair", "v0").unwrap().element_id();
+    cib.tree_mut().set(pair, "value", "1001");
+    assert!(matches!(problems(&planner.schedule(&mut cib, &settings))[..], [Problem::PastLimit(_)]));
+}
+
+#[test]
+fn a_cluster_that_is_past_a_limit_goes_on_and_can_be_repaired() {
+    let with = |instances| Cib::parse(cluster(&(clone(0, instances) + &primitive("web")), "", "")).unwrap();
+    let (stored, settings) = (with(20), Settings { limits: Limits { instances: 5, ..Limits::default() }, ..settings() });
+    assert_eq!(starts(&decide(&stored, &settings, Policy::Careful)), 3);
+    assert!(!audit(&stored, &settings).sound);
+    assert_eq!(
+        [5, 19, 20, 21].map(|count| with(count).check_limits_since(&stored, &settings).is_ok()),
+        [true, true, true, false]
+    );
 }
 
 fn bundle(id: &str, content: &str, replicas: u32) -> String {
@@ -166,14 +250,11 @@ fn bundle(id: &str, content: &str, replicas: u32) -> String {
 }
 
 #[test]
-fn too_many_replicas_are_reported() {
-    let cib = Cib::parse(cluster(&(bundle("one", "a", 101) + &bundle("other", "b", 60)), "", "")).unwrap();
-    let careful = Settings { limits: Limits { all_replicas: 150, ..Limits::default() }, ..settings() };
-    let said = |resource: &str, asked, most| Problem::TooManyInstances { resource: resource.to_owned(), asked, most };
-    let told = problems(&schedule(&cib, &careful));
-    assert!(told.contains(&said("one", 101, 100)), "{told:?}");
-    // The first bundle has 100 of the 150 replicas.
-    assert!(told.contains(&said("other", 60, 50)), "{told:?}");
+fn too_many_replicas_are_refused() {
+    assert_eq!(refusal(cluster(&bundle("one", "web", 101), "", "")), (Limit::Replicas, 101));
+    let most: String = (0..5).map(|id| bundle(&format!("b{id}"), &format!("r{id}"), 100)).collect();
+    assert!(is_within_limits(cluster(&most, "", "")));
+    assert_eq!(refusal(cluster(&(most + &bundle("one", "web", 1)), "", "")), (Limit::AllReplicas, 501));
 }
 
 #[test]

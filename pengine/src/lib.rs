@@ -66,9 +66,9 @@ pub use pengine_engine::check;
 pub use pengine_engine::petgraph;
 #[doc(inline)]
 pub use pengine_engine::{
-    Cib, CibError, Diagnostic, FenceDevice, Limits, NodeMembership, NodeState, Placement, Planned, Planner, Problem, Schedule,
-    Settings, Severity, Snapshot, agent, audit, cib, comparison, explain, interruption, record, report, schedule, simulate,
-    transition,
+    Cib, CibError, Diagnostic, Excess, FenceDevice, Limit, Limits, NodeMembership, NodeState, Placement, Planned, Planner,
+    Problem, Schedule, Settings, Severity, Snapshot, agent, audit, cib, comparison, explain, interruption, record, report,
+    schedule, simulate, transition,
 };
 #[cfg(feature = "configure")]
 #[doc(inline)]

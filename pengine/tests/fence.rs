@@ -102,6 +102,7 @@ impl Answers {
                     role: "Started".to_owned(),
                     node: Some("bob".to_owned()),
                     managed: true,
+                    maintenance: false,
                     failed: false,
                     blocked: false,
                     pending: None,

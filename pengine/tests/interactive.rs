@@ -99,6 +99,7 @@ fn status() -> ClusterStatus {
         role: "Started".to_owned(),
         node: Some("bob".to_owned()),
         managed: true,
+        maintenance: false,
         failed: false,
         blocked: false,
         pending: None,

@@ -232,6 +232,7 @@ fn status() -> ClusterStatus {
         role: role.to_owned(),
         node: node.map(str::to_owned),
         managed: true,
+        maintenance: false,
         failed: false,
         blocked: false,
         pending: None,

@@ -120,6 +120,7 @@ fn status(state: TransitionState, role: &str, failures: Vec<Failure>) -> Cluster
         role: role.to_owned(),
         node: (role != "Stopped").then(|| "alice".to_owned()),
         managed: true,
+        maintenance: false,
         failed: false,
         blocked: false,
         pending: None,

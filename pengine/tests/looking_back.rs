@@ -116,3 +116,13 @@ fn a_silent_ping_target_comes_before_the_removal_of_its_rule() {
     let text = cluster.text("explain db");
     assert!(text.contains("helps:\n  * where pingd is 0, no host"), "{text}");
 }
+
+#[test]
+fn one_failed_start_on_each_node_is_neither_a_loop_nor_an_interruption() {
+    let cluster = crate::practice::Cluster::running("node a\nnode b\nnode c\nproperty fencing-enabled=false\n");
+    cluster.run("configure primitive broken Dummy practice-fails=start --wait");
+    cluster.wait_until_idle();
+    let text = cluster.text("explain broken");
+    assert!(text.contains("stays stopped") && text.contains("broken last failed to start at"), "{text}");
+    assert!(!text.contains("loop") && !text.contains("interrupted"), "{text}");
+}

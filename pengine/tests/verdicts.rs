@@ -198,3 +198,16 @@ fn an_interruption_that_waits_for_fencing_is_refused() {
     expect(&cluster, "node fence c", 1, "");
     expect(&cluster, "node standby a --no-interruption", 1, "web once the fencing has succeeded");
 }
+
+#[test]
+fn maintenance_is_not_called_unmanaged() {
+    let cluster = Cluster::running("node a\nproperty fencing-enabled=false\nprimitive web Dummy\n");
+    for (command, word, other) in
+        [("resource unmanage web", "unmanaged", "maintenance"), ("resource maintenance web on", "maintenance", "unmanaged")]
+    {
+        cluster.text(command);
+        let (table, json) = (cluster.text("resource list"), cluster.text("resource list --output-as=json"));
+        assert!(table.contains(word) && !table.contains(other), "{table}");
+        assert_eq!(json.contains(r#""maintenance": true"#), word == "maintenance", "{json}");
+    }
+}

@@ -135,7 +135,7 @@ fn without_problems(board: &Board) -> (Danger, String) {
     let all = board.services.len();
     let stopped = board.services.iter().filter(|service| service.places.is_empty()).count();
     let (danger, text) = match stopped {
-        _ if all > 0 && board.services.iter().all(|service| service.is_unmanaged) => {
+        _ if all > 0 && board.services.iter().all(|service| service.is_unmanaged || service.is_in_maintenance) => {
             (Danger::Risk, "All resources are unmanaged, so the cluster would not recover from a failure.")
         }
         _ if !has_all_nodes(board) => (Danger::Risk, "No resource has a problem, but not all nodes are online."),

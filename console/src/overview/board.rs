@@ -102,6 +102,7 @@ pub struct Service {
     pub places: Vec<(usize, Place)>,
     /// Whether the cluster leaves it alone.
     pub is_unmanaged: bool,
+    pub is_in_maintenance: bool,
     /// What is being done with it, if it is active nowhere.
     pub pending: Option<String>,
     /// Whether it failed somewhere, or an instance that isn't active did.
@@ -192,7 +193,8 @@ impl Board {
                 services.len() - 1
             });
             let service = &mut services[row];
-            service.is_unmanaged |= !resource.managed && !resource.blocked;
+            service.is_unmanaged |= resource.is_unmanaged();
+            service.is_in_maintenance |= resource.maintenance;
             service.has_failed |= resource.failed || resource.blocked;
             match resource.node.as_deref().and_then(|node| columns.get(node)) {
                 Some(&column) => {
@@ -243,6 +245,7 @@ impl Service {
             collective: collective.map(str::to_owned),
             places: Vec::new(),
             is_unmanaged: false,
+            is_in_maintenance: false,
             pending: None,
             has_failed: false,
         }
@@ -270,6 +273,7 @@ mod tests {
             role: role.to_owned(),
             node: node.map(str::to_owned),
             managed: true,
+            maintenance: false,
             failed: false,
             blocked: false,
             pending: None,

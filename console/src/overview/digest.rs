@@ -54,11 +54,13 @@ fn resources(board: &Board, down: &Down) -> Markup {
         ("running", "good"),
     ]);
     let unmanaged = board.services.iter().filter(|service| service.is_unmanaged).count();
+    let in_maintenance = board.services.iter().filter(|service| service.is_in_maintenance).count();
     html! {
         div.heading {
             h2 { "Resources" }
             @for (state, class) in counts { @if !with(state).is_empty() { span.badge.(class) { (with(state).len()) " " (state) } } }
             @if unmanaged > 0 { span.badge.notable { (unmanaged) " unmanaged" } }
+            @if in_maintenance > 0 { span.badge.notable { (in_maintenance) " in maintenance" } }
         }
         @if !troubled.is_empty() {
             table.board.wide.listed #attention {

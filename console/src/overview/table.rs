@@ -136,6 +136,7 @@ pub(super) fn name_cell(service: &Service, summary: &str) -> Markup {
         th scope="row" {
             a href=(service_path(&service.id)) { (service.id) }
             @if service.is_unmanaged { " " small.badge.notable { "unmanaged" } }
+            @if service.is_in_maintenance { " " small.badge.notable { "maintenance" } }
             @if service.places.is_empty() { " " small.badge.state { (service.pending.as_deref().unwrap_or(summary)) } }
         }
     }
@@ -263,6 +264,7 @@ mod tests {
             collective: None,
             places: places.iter().map(place).collect(),
             is_unmanaged: false,
+            is_in_maintenance: false,
             pending: None,
             has_failed: false,
         };

@@ -64,6 +64,7 @@ fn cib_of(text: String) -> Result<Cib, Vec<String>> {
         text
     };
     let cib = Cib::parse(xml).map_err(|error| vec![error.to_string()])?;
+    cib.check_limits(&Settings::default()).map_err(|excess| vec![excess.to_string()])?;
     if cib.section("nodes").is_some_and(|nodes| nodes.children().next().is_some()) { Ok(cib) } else { completed(&cib) }
 }
 

@@ -7,7 +7,7 @@ use pengine::agent::{MaskedValue, SecretNames};
 use pengine::cib::EditableCib;
 use pengine::cib::edit::add_first_stickiness;
 use pengine::crm_language::{is_language, parse};
-use pengine::{Cib, CibError};
+use pengine::{Cib, CibError, Excess, Settings};
 use pengine_host::files::ReadError;
 
 use super::folder::{self, Durability};
@@ -65,6 +65,9 @@ pub enum ConfigurationError {
         /// What is wrong with it.
         source: CibError,
     },
+    /// It is larger than pengine supports.
+    #[error("the configuration can't be used: {0}")]
+    PastLimit(#[from] Excess),
     /// It can't be saved.
     #[error("can't save the configuration in {}: {source}", folder.display())]
     NotSaved {
@@ -174,6 +177,8 @@ pub fn first_configuration(
     let text = if is_new { of_new_cluster(&read, store.folder())? } else { read.clone() };
     let cib = parse(text.clone(), file.map_or(store.folder(), CibFile::file))?;
     SecretNames::check_unmasked(cib.root()).map_err(ConfigurationError::Masked)?;
+    // Only a new configuration is judged. A saved one has to open, so that it can be repaired.
+    cib.check_limits(&Settings { now: jiff::Timestamp::now().as_second(), ..Settings::default() })?;
     let kept = store.save(&text).and_then(|()| file.map_or(Ok(()), |file| file.remember(&read)));
     kept.map_err(|source| ConfigurationError::NotSaved { folder: store.folder().to_owned(), source })?;
     Ok(cib)

@@ -166,7 +166,7 @@ impl AuditArgs {
 
 /// Audits a cluster. Returns the exit status.
 pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandError> {
-    let source = args.input.source(socket);
+    let source = args.input.source(socket)?;
     args.output.iter().try_for_each(|output| source.refuse_as_output(output))?;
     let mut cib = source.parse_excerpt(source.read_text_or_bundle()?)?;
     let settings = answer::settings(&source, &mut cib, args.set_datetime.as_deref());

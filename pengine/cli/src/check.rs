@@ -65,7 +65,7 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
         write(fold_long_lines(&explanation(name)?))?;
         return Ok(0);
     }
-    let source = args.input.source(socket);
+    let source = args.input.source(socket)?;
     let unreadable = |failure: CommandError| CommandError { status: UNREADABLE, ..failure };
     let text = source.read_text_or_bundle().map_err(unreadable)?;
     let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };

@@ -9,7 +9,7 @@ use clap::Args;
 use pengine::cib::EditableCib;
 use pengine::crm_language::{LanguageError, is_language, parse, put_nodes_online};
 use pengine::simulate::EffectiveTime;
-use pengine::{Cib, CibError};
+use pengine::{Cib, CibError, Excess, Settings};
 use pengine_host::files::ReadError;
 use pengine_host::pacemaker::{Report, SavedInput};
 use pengine_host::time_zone::with_assumed_zone;
@@ -17,7 +17,7 @@ use pengine_host::time_zone::with_assumed_zone;
 use super::output::{print_note, print_warning};
 use super::pasted::{ForeignText, is_lone_configuration, tidy, whole_cib};
 use super::socket::SocketArg;
-use super::{CommandError, language_errors, running_cluster, status};
+use super::{CommandError, language_errors, real_now, running_cluster, standard_input, status};
 
 /// How many of the saved inputs in a log are named.
 const NAMED_INPUTS: usize = 3;
@@ -26,7 +26,7 @@ const NAMED_INPUTS: usize = 3;
 #[derive(Debug, Args)]
 pub(super) struct InputArgs {
     /// Read the CIB from this file; `-` is standard input; .bz2, .gz and .xz files are decompressed [default: the running cluster,
-    /// or standard input if something is sent there]
+    /// or a CIB that is piped to this command]
     #[arg(value_name = "FILE")]
     file: Option<PathBuf>,
     /// Same as FILE
@@ -48,9 +48,12 @@ impl InputArgs {
         self.file.as_deref()
     }
 
-    pub(super) fn source(&self, socket: &SocketArg) -> Source {
-        let file = self.xml_file.as_deref().or(self.file.as_deref());
-        if self.live { Source::running_cluster(socket) } else { file.map_or_else(|| Source::unnamed(socket), Source::of) }
+    pub(super) fn source(&self, socket: &SocketArg) -> Result<Source, CommandError> {
+        match self.xml_file.as_deref().or(self.file.as_deref()) {
+            Some(file) => Ok(Source::of(file)),
+            None if self.live => Ok(Source::running_cluster(socket)),
+            None => Source::unnamed(socket),
+        }
     }
 }
 
@@ -77,14 +80,17 @@ enum InputError {
     /// The text comes from another tool.
     #[error(transparent)]
     Foreign(#[from] ForeignText),
+    /// The configuration is larger than pengine supports.
+    #[error(transparent)]
+    PastLimit(#[from] Excess),
 }
 
 impl InputError {
     /// Returns the exit status (SIM-9).
     fn status(&self) -> u8 {
         match self {
-            Self::Read(_) | Self::Foreign(_) | Self::Cib(CibError::NotXml { .. } | CibError::CutOff { .. }) => status::UNREADABLE,
-            Self::Cib(_) => status::UNUSABLE,
+            Self::Cib(CibError::NoCibElement { .. } | CibError::UnknownSchema { .. }) | Self::PastLimit(_) => status::UNUSABLE,
+            Self::Read(_) | Self::Foreign(_) | Self::Cib(_) => status::UNREADABLE,
         }
     }
 }
@@ -95,10 +101,10 @@ impl Source {
         if path == Path::new("-") { Self::StandardInput } else { Self::File(path.to_owned()) }
     }
 
-    /// Returns the source that applies if the command line names none: standard input if something is sent there, or else the running
+    /// Returns the source that applies if the command line names none: standard input if that is meant, or else the running
     /// cluster.
-    pub(super) fn unnamed(socket: &SocketArg) -> Self {
-        if running_cluster::has_standard_input(socket.named()) { Self::StandardInput } else { Self::running_cluster(socket) }
+    pub(super) fn unnamed(socket: &SocketArg) -> Result<Self, CommandError> {
+        Ok(if standard_input::is_meant(socket.named())? { Self::StandardInput } else { Self::running_cluster(socket) })
     }
 
     /// Returns the source for the running cluster. Pacemaker's variable `CIB_file` may name a file instead.
@@ -157,21 +163,27 @@ impl Source {
     }
 
     /// Parses a CIB that came from this source. A text in the configuration language and a lone `configuration` have no state, so all
-    /// their nodes count as online.
+    /// their nodes count as online. A configuration that is past a limit is refused.
     pub(super) fn parse(&self, text: impl Into<String>) -> Result<Cib, CommandError> {
         let hint =
             || print_warning(format!("{} names no nodes, so nothing can run; add lines such as 'node alice'", self.name()));
-        self.parse_or_hint(text.into(), &[], hint)
+        self.within_limits(self.parse_or_hint(text.into(), &[], hint)?)
     }
 
     /// The same for a command that can do without nodes.
     pub(super) fn parse_excerpt(&self, text: String) -> Result<Cib, CommandError> {
-        self.parse_or_hint(text, &[], || ())
+        self.within_limits(self.parse_or_hint(text, &[], || ())?)
     }
 
-    /// The same without warnings about the words that begin at these bytes.
+    /// The same without warnings about the words that begin at these bytes. The caller reports what is past a limit.
     pub(super) fn parse_checked(&self, text: String, reported: &[usize]) -> Result<Cib, CommandError> {
         self.parse_or_hint(text, reported, || ())
+    }
+
+    fn within_limits(&self, cib: Cib) -> Result<Cib, CommandError> {
+        let settings = Settings { now: EffectiveTime::of(&cib, None, real_now()).now, ..Settings::default() };
+        cib.check_limits(&settings).map_err(|excess| self.failure(excess))?;
+        Ok(cib)
     }
 
     fn parse_or_hint(&self, text: String, reported: &[usize], without_nodes: impl FnOnce()) -> Result<Cib, CommandError> {

@@ -31,6 +31,7 @@ mod shell;
 mod simulate;
 mod situation;
 mod socket;
+mod standard_input;
 mod test;
 mod time;
 mod word_order;

@@ -2,25 +2,16 @@
 
 use std::env;
 use std::ffi::OsString;
-use std::fs::File;
-use std::io;
-use std::os::fd::AsFd;
-use std::os::unix::fs::FileTypeExt;
 use std::path::{Path, PathBuf};
 
 use pengine_control::{Client, ClientError, Reply, Request, copy_variable};
-use pengine_host::pacemaker::{LiveCibError, live_cib};
-use rustix::event::{PollFd, PollFlags, Timespec, poll};
+use pengine_host::pacemaker::{LiveCibError, find_program, live_cib};
 
-use super::output::print_warning;
 use super::socket::{REPLY_TIMEOUT, daemon_socket, named_socket};
 use super::{CommandError, status};
 
 /// The variables by which Pacemaker's tools are sent to another CIB. `cibadmin` understands them.
 const OTHER_CIBS: [&str; 2] = ["CIB_shadow", "CIB_port"];
-
-/// How long a pipe may be silent before the running cluster is taken.
-const INPUT_PATIENCE: Timespec = Timespec { tv_sec: 2, tv_nsec: 0 };
 
 /// Returns the file that Pacemaker's variable `CIB_file` names.
 pub(super) fn named_by_environment(socket: Option<&Path>) -> Option<PathBuf> {
@@ -83,28 +74,9 @@ fn from_daemon(socket: &Path) -> Result<String, ClientError> {
     }
 }
 
-/// Whether somebody sends a document to standard input. A terminal and `/dev/null` send nothing. Under cron and ssh it is a pipe that
-/// ends empty, or stays silent. That doesn't count if there is a daemon to ask.
-pub(super) fn has_standard_input(socket: Option<&Path>) -> bool {
-    let Ok(input) = io::stdin().as_fd().try_clone_to_owned().and_then(|input| File::from(input).metadata()) else { return false };
-    if input.file_type().is_char_device() {
-        return false;
-    }
-    if input.is_file() && input.len() > 0 || !daemon_socket(socket).exists() && socket.is_none() {
-        return true;
-    }
-    if input.is_file() || socket.is_some() {
-        return false;
-    }
-    let stdin = io::stdin();
-    let is_silent = poll(&mut [PollFd::new(&stdin, PollFlags::IN)], Some(&INPUT_PATIENCE)) == Ok(0);
-    if is_silent {
-        print_warning(
-            "no data arrived on standard input, so this command uses the running cluster; to wait for standard input, pass '-' \
-             as the file",
-        );
-    }
-    !is_silent && rustix::io::ioctl_fionread(&stdin) != Ok(0)
+/// Whether there may be a CIB to read although no daemon of ours runs.
+pub(super) fn may_be_pacemaker() -> bool {
+    variable("CIB_file").is_some() || find_program("cibadmin").is_some()
 }
 
 fn variable(name: &str) -> Option<OsString> {

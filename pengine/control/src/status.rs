@@ -163,6 +163,9 @@ pub struct ResourceStatus {
     pub node: Option<String>,
     /// Whether the cluster may start and stop the primitive.
     pub managed: bool,
+    /// Whether the primitive, its node or the cluster is in maintenance. It is then neither managed nor monitored.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub maintenance: bool,
     /// Whether the primitive failed.
     pub failed: bool,
     /// Whether the cluster can't recover the primitive, so that a person must do it.
@@ -174,6 +177,12 @@ pub struct ResourceStatus {
 impl ResourceStatus {
     /// The value of [`pending`](Self::pending) while the cluster is finding out whether the primitive runs.
     pub const PROBING: &str = "probing";
+
+    /// Whether it is monitored, but a setting keeps the cluster from starting and stopping it.
+    #[must_use]
+    pub fn is_unmanaged(&self) -> bool {
+        !self.managed && !self.blocked && !self.maintenance
+    }
 }
 
 /// An operation that failed.

@@ -33,19 +33,18 @@ impl Twins {
         self.typed = change(std::mem::take(&mut self.typed));
     }
 
-    fn primitive(&mut self, id: &str, is_promotable: bool) -> (Resource, String) {
+    fn primitive(&mut self, id: &str, is_promotable: bool, priority: Option<(&'static str, String)>) -> (Resource, String) {
         let (size, memory, interval, timeout) =
             (self.chance.u8(..), self.chance.u32(..4), self.chance.u64(1..60), self.chance.u64(1..99));
         let mut typed = Resource::new(id).kind("vm").parameter("size", format!("<{size}>")).needs("memory", memory);
         typed = typed.monitor(secs(interval)).timeout_of(Operation::Stop, secs(timeout));
-        let mut meta = Vec::new();
-        for choice in (0..4).filter(|_| self.chance.u8(..4) == 0).collect::<Vec<_>>() {
+        let mut meta = Vec::from_iter(priority);
+        for choice in (0..3).filter(|_| self.chance.u8(..4) == 0).collect::<Vec<_>>() {
             let number = self.chance.i32(0..200);
             let pair;
             (typed, pair) = match choice {
                 0 => (typed.live_migration(), ("allow-migrate", "true".to_owned())),
                 1 => (typed.stickiness(number), ("resource-stickiness", number.to_string())),
-                2 => (typed.priority(number), ("priority", number.to_string())),
                 _ => (typed.move_after_failures(2), ("migration-threshold", "2".to_owned())),
             };
             meta.push(pair);
@@ -65,17 +64,26 @@ impl Twins {
 
     fn resource(&mut self, id: String) {
         let (is_cloned, is_promotable) = [(false, false), (false, false), (true, false), (true, true)][self.chance.usize(..4)];
+        // In XML, only the priority of the outermost resource counts.
+        let priority = (self.chance.u8(..4) == 0).then(|| self.chance.i32(0..200));
+        let outermost = priority.map(|priority| ("priority", priority.to_string()));
+        let own = outermost.clone().filter(|_| !is_cloned);
         let (mut typed, mut xml) = if self.chance.u8(..4) == 0 {
             let (members, xml): (Vec<_>, String) =
-                ["x", "y"].map(|end| self.primitive(&format!("{id}{end}"), is_promotable)).into_iter().unzip();
-            (Resource::group(&id, members), format!(r#"<group id="{id}">{xml}</group>"#))
+                ["x", "y"].map(|end| self.primitive(&format!("{id}{end}"), is_promotable, None)).into_iter().unzip();
+            let meta = set("meta_attributes", &format!("{id}-a"), own.as_slice());
+            (Resource::group(&id, members), format!(r#"<group id="{id}">{meta}{xml}</group>"#))
         } else {
-            self.primitive(&id, is_promotable)
+            self.primitive(&id, is_promotable, own)
         };
+        if let Some(priority) = priority {
+            typed = typed.priority(priority);
+        }
         let name = if is_cloned { format!("{id}-clone") } else { id.clone() };
         if is_cloned {
             let count = self.chance.u32(1..4);
             let mut meta = vec![("interleave", "true".to_owned()), ("clone-max", count.to_string())];
+            meta.extend(outermost);
             typed = typed.instances(count);
             if is_promotable {
                 typed = typed.promotable(Promotion::ByScore).notified();
@@ -124,7 +132,7 @@ impl Twins {
                 Order::new(promote(first), &**second).id(id).into(),
                 format!(r#"rsc_order first="{first_xml}" first-action="promote" then="{second_xml}" then-action="start">"#),
             ),
-            2 => (
+            2 if first == first_xml => (
                 Colocation::new(&**second, &**first, score).by_attribute("rack").id(id).into(),
                 format!(r#"rsc_colocation rsc="{second_xml}" with-rsc="{first_xml}" node-attribute="rack" score="{score}">"#),
             ),

@@ -46,7 +46,7 @@ pub use analysis::{
     utilization::{Load, Utilization},
     wanted,
 };
-pub use base::limits::Limits;
+pub use base::limits::{Excess, Limit, Limits};
 #[cfg(feature = "count-passes")]
 #[doc(hidden)]
 pub use base::passes::Passes;

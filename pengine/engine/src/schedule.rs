@@ -4,6 +4,7 @@
 //! what the next ones find, and actions are numbered as they are created. A phase can't move without changing plans.
 
 mod configuration;
+mod limits;
 mod partial;
 mod planner;
 mod trials;
@@ -45,8 +46,8 @@ fn has_quorum(cib: &Cib) -> bool {
     cib.root().attr("have-quorum").is_some_and(is_true)
 }
 
-/// Reads the options, nodes and resources.
-fn read_configuration<'c>(cib: &'c Cib, settings: &'c Settings, precautions: Precautions) -> SchedulerState<'c> {
+/// Begins a run with the options.
+fn read_options<'c>(cib: &'c Cib, settings: &'c Settings) -> SchedulerState<'c> {
     let has_quorum = has_quorum(cib);
     let mut change = NextChange::default();
     // CIB-7: of a document newer than this engine nothing is read.
@@ -57,15 +58,21 @@ fn read_configuration<'c>(cib: &'c Cib, settings: &'c Settings, precautions: Pre
     if let Some(time) = change.0 {
         cluster.recheck_at(time);
     }
-    let mut run = SchedulerState { precautions, ..SchedulerState::new(cib, settings, cluster) };
-    if !too_new {
+    SchedulerState::new(cib, settings, cluster)
+}
+
+/// Reads the options, nodes and resources.
+fn read_configuration<'c>(cib: &'c Cib, settings: &'c Settings, precautions: Precautions) -> SchedulerState<'c> {
+    let mut run = SchedulerState { precautions, ..read_options(cib, settings) };
+    if !cib.is_too_new() {
         resources::read(&mut run);
     }
     run
 }
 
 impl<'c> Snapshot<'c> {
-    /// Reads the configuration and the status section.
+    /// Reads the configuration and the status section. Unlike [`schedule`], this doesn't refuse a document that is past a limit, but
+    /// reads as much as the limits allow. So call [`Cib::check_limits`] first.
     #[must_use]
     pub fn read(cib: &'c Cib, settings: &'c Settings) -> Self {
         Self::read_with(cib, settings, Precautions::default())
@@ -286,8 +293,20 @@ impl Schedule<'_> {
 }
 
 /// Schedules a document: reads it, places resources, plans actions, and selects those of the transition.
+///
+/// For a document that is past a [limit](crate::Limits), nothing is planned, and the only [diagnostic](Schedule::diagnostics) is
+/// [`Problem::PastLimit`](crate::Problem::PastLimit).
 #[must_use]
 pub fn schedule<'c>(cib: &'c Cib, settings: &'c Settings) -> Schedule<'c> {
+    match cib.check_limits(settings) {
+        Ok(()) => schedule_stored(cib, settings),
+        Err(excess) => limits::refusal(cib, settings, excess),
+    }
+}
+
+/// Schedules the configuration that a cluster already has. If that is past a limit, the cluster goes on with what the limits allow: an
+/// empty plan would end the recovery of all its services. No change can take it there, and its status has a problem.
+pub(crate) fn schedule_stored<'c>(cib: &'c Cib, settings: &'c Settings) -> Schedule<'c> {
     Snapshot::read(cib, settings).schedule()
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use pengine::cib::{NextChange, Options, RuleInput, TimeZone};
 use pengine::report::{Chunk, Page};
-use pengine::{Cib, CibError, Problem, Schedule, Settings, Severity, Snapshot};
+use pengine::{Cib, CibError, Excess, Schedule, Settings, Severity, Snapshot};
 use pengine_host::pacemaker::{CrmSimulate, CrmSimulateError, Series};
 
 use super::trouble;
@@ -41,9 +41,9 @@ pub enum Undecided {
     /// The CIB is from a newer Pacemaker.
     #[error("the engine doesn't know the feature set {0} of this Pacemaker")]
     TooNew(String),
-    /// The engine would plan fewer instances than the configuration asks for.
+    /// The configuration is past one of the engine's limits.
     #[error("the configuration is larger than the engine supports: {0}")]
-    Limit(Problem),
+    Limit(#[from] Excess),
     /// There is no `crm_simulate`.
     #[error("Pacemaker's program 'crm_simulate' is not installed (Debian: pacemaker-cli-utils)")]
     NotInstalled,
@@ -70,14 +70,12 @@ pub fn by_engine(text: &str, now: i64, zone: &TimeZone, transition_id: u32) -> R
         return Err(Undecided::TooNew(cib.root().attr("crm_feature_set").unwrap_or_default().to_owned()));
     }
     let settings = Settings { now, transition_id, ..Settings::default() };
+    cib.check_limits(&settings)?;
     let mut snapshot = Snapshot::read(&cib, &settings);
     let series = trouble::series(&snapshot.status());
     let misses_fence_device = snapshot.misses_fence_device();
     let schedule = snapshot.schedule();
     let diagnostics = schedule.diagnostics();
-    if let Some(limit) = diagnostics.iter().find(|at| matches!(at.what, Problem::TooManyInstances { .. })) {
-        return Err(Undecided::Limit(limit.what.clone()));
-    }
     let problems = diagnostics.iter().filter(|at| at.severity >= Severity::Warning);
     let mut problems: Vec<_> = problems.map(|at| (at.severity, at.what.to_string())).collect();
     if misses_fence_device {

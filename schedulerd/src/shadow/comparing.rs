@@ -31,6 +31,7 @@ fn comparison(path: &Path) -> Result<Verdict, Box<dyn Error>> {
     copy.write_all(text.as_bytes())?;
     let cib = with_assumed_zone(Cib::parse(text)?);
     let settings = Settings { now: EffectiveTime::of(&cib, None, now()).now, ..Settings::default() };
+    cib.check_limits(&settings)?;
     let ours = schedule(&cib, &settings).transition();
     let program = CrmSimulate::find().ok_or("'crm_simulate' is not installed (Debian: pacemaker-cli-utils)")?;
     let theirs = program.graph_of_complete_cib(copy.path(), TIME_LIMIT)?;

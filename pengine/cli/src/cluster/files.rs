@@ -46,6 +46,18 @@ fn key_name(configuration: &str) -> String {
     path.strip_prefix(DIRECTORY).unwrap_or(path).display().to_string()
 }
 
+/// Why a file is no configuration at all, although it could be parsed as one without nodes.
+fn flaw_of_text(configuration: &str) -> Option<&'static str> {
+    let text = configuration.trim();
+    if text.is_empty() {
+        Some("is empty; copy it from another node, or create it with 'pengine cluster init --force'")
+    } else if text.contains('\r') && !text.contains('\n') {
+        Some("has carriage returns as line ends, which corosync can't read; convert them with: sed -i 's/\\r/\\n/g' FILE")
+    } else {
+        None
+    }
+}
+
 /// Makes a random key.
 pub(super) fn new_key() -> Result<Vec<u8>, CommandError> {
     let mut key = vec![0; 256];
@@ -89,6 +101,10 @@ impl Folder<'_> {
             let problem = format!("{} has no {}; 'pengine cluster init' creates it", self.machine(), path.display());
             CommandError::new(if self.address.is_some() { status::DISCONNECTED } else { status::UNREADABLE }, problem)
         })?;
+        if let Some(flaw) = flaw_of_text(&configuration) {
+            let problem = format!("{} on {} {flaw}", self.path(CONFIGURATION).display(), self.machine());
+            return Err(CommandError::new(status::UNUSABLE, problem));
+        }
         let key = self.read_if_present(&key_name(&configuration))?.unwrap_or_default();
         Ok(Files { configuration, key })
     }

@@ -83,7 +83,7 @@ pub(super) struct ClusterArgs {
     #[arg(long, global = true)]
     dry_run: bool,
     /// The folder of corosync's configuration, on all nodes
-    #[arg(long, global = true, value_name = "DIR", default_value = DIRECTORY)]
+    #[arg(long, global = true, value_name = "DIR", default_value = DIRECTORY, value_parser = absolute_path)]
     directory: PathBuf,
     /// This machine's name in the cluster [default: the node with its host name or its address]
     #[arg(long, global = true, value_name = "NAME")]
@@ -239,6 +239,9 @@ impl ClusterArgs {
 
     /// This machine's node. Like corosync, this tries the host name first, and then the addresses.
     fn own_node<'a>(&self, nodes: &'a [Node]) -> Result<&'a Node, CommandError> {
+        if nodes.is_empty() {
+            return Err(CommandError::new(status::UNUSABLE, "corosync.conf names no nodes; add a nodelist with each of them"));
+        }
         let here = self.here()?;
         let by_address = || if self.here.is_none() { node::with_local_address(nodes) } else { None };
         if let Some(node) = node::of_host(nodes, &here).or_else(by_address) {
@@ -472,6 +475,11 @@ fn print_line(line: &str) -> Result<(), CommandError> {
 
 fn usage(error: NodeError) -> CommandError {
     CommandError::new(status::USAGE, error)
+}
+
+/// Corosync and ssh work in other directories than this command.
+fn absolute_path(text: &str) -> std::io::Result<PathBuf> {
+    std::path::absolute(text)
 }
 
 /// Checks that corosync.conf can hold this cluster name.

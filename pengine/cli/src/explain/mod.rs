@@ -224,7 +224,7 @@ impl ExplainArgs {
             (None, Some(word), Some(_)) => {
                 usage(&format!("--action needs no RESOURCE; if '{word}' is the file, use --xml-file {word}"))
             }
-            (None, resource, ..) => Ok((resource, self.input.source(socket))),
+            (None, resource, ..) => Ok((resource, self.input.source(socket)?)),
         }
     }
 }

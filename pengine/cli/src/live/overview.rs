@@ -103,7 +103,8 @@ impl Outline {
             (!migration.is_empty(), &*migration),
             (resource.failed, "failed"),
             (resource.blocked, "blocked"),
-            (!resource.managed && !resource.blocked, "unmanaged"),
+            (resource.maintenance, "maintenance"),
+            (resource.is_unmanaged(), "unmanaged"),
             (self.disabled.contains(base_name(&resource.id)), "disabled"),
             (resource.pending.is_some(), resource.pending.as_deref().unwrap_or_default()),
         ];

@@ -59,7 +59,7 @@ pub struct ReportArgs {
 
 /// Writes the page. Returns the exit status.
 pub(super) fn run(args: &ReportArgs, socket: &SocketArg) -> Result<u8, CommandError> {
-    let source = args.input.source(socket);
+    let source = args.input.source(socket)?;
     let text = source.read_text_or_bundle()?;
     let situation = Situation::of_text(source.clone(), &text, args.set_datetime.as_deref())?;
     let text = if is_lone_configuration(&text) { whole_cib(&text) } else { text };

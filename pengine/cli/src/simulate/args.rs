@@ -59,7 +59,7 @@ pub(in super::super) struct SimulateArgs {
     #[arg(short, long, value_name = "FILE", allow_hyphen_values = true, help_heading = "Input")]
     #[arg(overrides_with_all = ["xml_pipe", "live_check"])]
     xml_file: Option<PathBuf>,
-    /// Read the CIB from standard input (default if something is sent there)
+    /// Read the CIB from standard input (default if a CIB is piped to this command)
     #[arg(short = 'p', long, help_heading = "Input", overrides_with_all = ["xml_file", "live_check"])]
     xml_pipe: bool,
     /// Read the CIB of the running cluster (default otherwise)
@@ -185,7 +185,7 @@ impl SimulateArgs {
             (Some(file), _) => Source::of(file),
             (None, Some(source)) => source.clone(),
             (None, None) if self.live_check => Source::running_cluster(socket),
-            (None, None) => Source::unnamed(socket),
+            (None, None) => Source::unnamed(socket)?,
         };
         if self.in_place && (self.named_file().is_none() || source == Source::StandardInput) {
             let problem = "--in-place needs a file to write to, as in: pengine simulate --in-place FILE";

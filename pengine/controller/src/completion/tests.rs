@@ -17,6 +17,7 @@ fn status(instances: &[(&str, &str, bool)]) -> ClusterStatus {
         role: role.to_owned(),
         node: (role != "Stopped").then(|| node.to_owned()),
         managed: !blocked,
+        maintenance: false,
         failed: blocked,
         blocked,
         pending: None,

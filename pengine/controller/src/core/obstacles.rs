@@ -4,7 +4,7 @@ use std::fmt;
 
 use pengine::cib::ElementRef;
 use pengine::fencing::{FenceSetup, WatchdogObstacle, watchdog_timeout_ms};
-use pengine::{Cib, Settings};
+use pengine::{Cib, Excess, Settings};
 use pengine_control::{Problem, ProblemKind};
 
 use super::context::Context;
@@ -17,6 +17,8 @@ pub enum Obstacle {
     Ocfs2Daemon { resource: String },
     /// Fencing needs the watchdog of this node, and can't rely on it.
     UnreliableWatchdog { node: String, flaw: WatchdogFlaw },
+    /// This part is larger than pengine supports.
+    PastLimit(Excess),
 }
 
 /// Why a node's watchdog may not reset it after the others have lost it.
@@ -31,6 +33,12 @@ pub enum WatchdogFlaw {
 /// The obstacles of a configuration. The watchdogs of these nodes have a flaw.
 #[must_use]
 pub fn obstacles(cib: &Cib, epoch_s: i64, flawed: &[(&str, WatchdogFlaw)]) -> Vec<Obstacle> {
+    let mut found = within_limits(cib, epoch_s, flawed);
+    found.extend(cib.excesses(&Settings { now: epoch_s, ..Settings::default() }).into_iter().map(Obstacle::PastLimit));
+    found
+}
+
+fn within_limits(cib: &Cib, epoch_s: i64, flawed: &[(&str, WatchdogFlaw)]) -> Vec<Obstacle> {
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
     let ocfs2 =
         resources.filter(|resource| resource.attr("type") == Some("o2cb") && resource.attr("provider") == Some("pacemaker"));
@@ -51,13 +59,19 @@ pub fn obstacles(cib: &Cib, epoch_s: i64, flawed: &[(&str, WatchdogFlaw)]) -> Ve
 /// The obstacles that a configuration has with the online nodes. Only those beside sbd's disks stay without a watchdog (STON-9). The
 /// quorum may change at any time, so the status names its flaws apart from these.
 pub(super) fn in_cluster(context: &Context, cib: &Cib) -> Vec<Obstacle> {
-    let nodes = context.members.details().keys().filter(|node| !context.members.watchdogs().contains_key(*node));
-    obstacles(cib, context.now.epoch_s, &nodes.map(|node| (node.as_str(), WatchdogFlaw::SbdDisks)).collect::<Vec<_>>())
+    obstacles(cib, context.now.epoch_s, &without_watchdog(context))
 }
 
-/// Fails if a change of the configuration adds an obstacle.
+fn without_watchdog(context: &Context) -> Vec<(&str, WatchdogFlaw)> {
+    let nodes = context.members.details().keys().filter(|node| !context.members.watchdogs().contains_key(*node));
+    nodes.map(|node| (node.as_str(), WatchdogFlaw::SbdDisks)).collect()
+}
+
+/// Fails if a change of the configuration adds an obstacle. The limits are judged before the list of nodes is corrected, so that they
+/// never keep a node out.
 pub(super) fn check_new(context: &Context, changed: &Cib) -> Result<(), Rejection> {
-    let new = in_cluster(context, changed).into_iter().find(|found| !in_cluster(context, context.document.cib()).contains(found));
+    let of = |cib| within_limits(cib, context.now.epoch_s, &without_watchdog(context));
+    let new = of(changed).into_iter().find(|found| !of(context.document.cib()).contains(found));
     new.map_or(Ok(()), |obstacle| Err(Rejection::Obstacle(obstacle.to_string())))
 }
 
@@ -65,6 +79,12 @@ impl Obstacle {
     /// It as a problem that nodes of all versions can show.
     pub(super) fn problem(&self) -> Problem {
         let (subject, text, cause, remedy) = match self {
+            Self::PastLimit(excess) => (
+                &excess.element.clone().unwrap_or_default(),
+                "a part of the configuration is too large to take effect".to_owned(),
+                excess.text(),
+                excess.remedy(),
+            ),
             Self::Ocfs2Daemon { resource } => (
                 resource,
                 format!("{resource} can't work"),

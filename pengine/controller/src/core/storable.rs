@@ -1,10 +1,10 @@
 //! Keeps out of the document what other nodes and programs could not read again.
 
 use crate::rejection::Rejection;
-use pengine::Cib;
 use pengine::agent::SecretNames;
 use pengine::cib::storable::{as_stored, check_element, check_name, check_value};
 use pengine::cib::{ElementRef, write_xml};
+use pengine::{Cib, Settings};
 
 /// A configuration travels to the other nodes in one message, and they drop messages of more than 256 MiB.
 const MAX_CONFIGURATION_MIB: usize = 64;
@@ -26,7 +26,8 @@ pub(super) fn keep_masked_secrets(before: &Cib, after: &mut Cib) -> Result<(), R
 }
 
 /// Checks a changed configuration. One that was beyond a limit before can still be changed.
-pub(super) fn check_configuration(before: &Cib, after: &Cib) -> Result<(), Rejection> {
+pub(super) fn check_configuration(before: &Cib, after: &Cib, now: i64) -> Result<(), Rejection> {
+    after.check_limits_since(before, &Settings { now, ..Settings::default() }).map_err(Rejection::PastLimit)?;
     if let Err(problem) = check_element(after.root())
         && check_element(before.root()).err().as_ref() != Some(&problem)
     {

@@ -256,6 +256,7 @@ mod tests {
                 node: Some("n1".to_owned()),
                 pending: None,
                 managed: true,
+                maintenance: false,
                 failed: false,
                 blocked: false,
             };

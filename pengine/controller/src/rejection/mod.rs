@@ -86,6 +86,8 @@ pub enum Rejection {
     HugeParameter { name: String, most_kib: usize },
     #[error("the configuration would be larger than {most_mib} MiB; keep large values in files")]
     HugeConfiguration { most_mib: usize },
+    #[error("{UNCHANGED} {0}")]
+    PastLimit(pengine::Excess),
     #[error("{UNCHANGED} {0} {OVERRIDE}")]
     Typo(String),
     #[error("{UNCHANGED} {0}")]

@@ -38,7 +38,9 @@ pub(super) fn first_configuration(file: Word<'_>, nodes: &[Word<'_>], files: &dy
         let error = first_error(&mut cib, &format!("node {}", quote_word(node.text)), LoadMode::Add);
         error.map_or(Ok(()), |error| Err(mistake(error.problem, node)))?;
     }
-    Cib::parse(cib.to_xml()).map_err(|error| mistake(error, file))
+    let cib = Cib::parse(cib.to_xml()).map_err(|error| mistake(error, file))?;
+    cib.check_limits(&pengine::Settings::default()).map_err(|excess| mistake(excess, file))?;
+    Ok(cib)
 }
 
 impl Cluster {

@@ -76,6 +76,7 @@ fn of_primitive(primitive: &PrimitiveStatus) -> Vec<ResourceStatus> {
         role: role.as_str().to_owned(),
         node,
         managed: primitive.managed,
+        maintenance: primitive.maintenance,
         failed: primitive.failed,
         blocked: primitive.blocked,
         pending: operation.and_then(pending_word).map(str::to_owned),

@@ -36,3 +36,9 @@ pub fn nearest_of_few<'n>(word: &str, names: impl Iterator<Item = &'n str>) -> O
 pub fn suggestion(nearest: Option<&str>) -> String {
     nearest.map_or_else(String::new, |name| format!("; did you mean '{name}'?"))
 }
+
+/// Whether a value begins with a quotation mark of a word processor. Neither a shell nor the configuration language removes those.
+#[must_use]
+pub fn has_typographic_quotes(value: &str) -> bool {
+    value.starts_with(['\u{201c}', '\u{201d}', '\u{201e}', '\u{2018}', '\u{2019}'])
+}

@@ -12,6 +12,7 @@ use super::{
 };
 use crate::analysis::check::{Finding, changed_parts, new_findings};
 use crate::cib::{Cib, EditableCib, Score, xml_id};
+use crate::model::Settings;
 
 /// The schema of new configurations.
 const SCHEMA: &str = "pacemaker-4.0";
@@ -126,7 +127,7 @@ impl ConfigBuilder {
         self.option("dc-deadtime", time(wait))
     }
 
-    /// How many jobs run at once in the whole cluster. Monitors that repeat don't count. By default there is no limit.
+    /// How many jobs run at once in the whole cluster. Monitors that repeat don't count. By default, and with 0, there is no limit.
     pub fn max_jobs(self, jobs: u32) -> Self {
         self.option("batch-limit", jobs)
     }
@@ -171,7 +172,8 @@ impl ConfigBuilder {
     ///
     /// # Errors
     ///
-    /// It has something that [`check`](crate::analysis::check::check) calls an error, names an unknown node or option, or doesn't say who fences.
+    /// It has something that [`check`](crate::analysis::check::check) calls an error, or a setting that would have no effect.
+    /// It names an unknown node or option, is past a [limit](crate::Limits), or doesn't say who fences.
     pub fn build(mut self) -> Result<Config, ConfigError> {
         if self.fencing.is_none() {
             return Err(ConfigError::of(
@@ -183,6 +185,7 @@ impl ConfigBuilder {
             self = self.stickiness(crate::cib::edit::FIRST_STICKINESS);
         }
         let config = Config::of(self.merged_into(EditableCib::empty(SCHEMA))?)?;
+        config.cib.check_limits(&Settings::default())?;
         ConfigError::of_findings(config.warnings().iter().filter(|finding| is_error_in_program(finding)))?;
         Ok(config)
     }
@@ -198,6 +201,7 @@ impl ConfigBuilder {
     /// As for [`Self::build`]. Errors that the CIB had before block nothing.
     pub fn update(&self, cib: &Cib) -> Result<Config, ConfigError> {
         let config = Config::of(self.merged_into(EditableCib::of(Config::without_state(cib)))?)?;
+        config.cib.check_limits_since(cib, &Settings::default())?;
         let in_parts = changed_parts(cib, &config.cib).map(|[before, after]| new_findings(&before, &after, 0));
         if in_parts.is_none_or(|found| found.iter().any(is_error_in_program)) {
             let mut errors = config.warnings().iter().filter(|finding| is_error_in_program(finding)).peekable();

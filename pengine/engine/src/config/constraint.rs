@@ -1,5 +1,6 @@
 //! Constraints: where resources run, with which others, in which order, and with which tickets.
 
+use super::error::{Complaint, MistakeKind};
 use super::part::Part;
 use super::{Rule, Step, Subject};
 use crate::cib::{Score, xml_id};
@@ -66,7 +67,8 @@ impl Colocation {
         Self(of_sets("rsc_colocation", "colocate", sets).with("score", score.into()))
     }
 
-    /// Nodes with the same value of this attribute count as one place, such as a rack.
+    /// Nodes with the same value of this attribute count as one place, such as a rack. This is only for [`Self::new`]: to spread
+    /// several resources over racks, keep each pair of them apart with [`Score::NEVER`].
     pub fn by_attribute(self, name: &str) -> Self {
         Self(self.0.with("node-attribute", name))
     }
@@ -140,6 +142,28 @@ fn of_sets(element: &'static str, verb: &str, sets: impl IntoIterator<Item = Set
     sets.iter_mut().for_each(|set| set.attributes.0.retain(|(name, _)| name != other_kind));
     let members: Vec<&str> = sets.iter().flat_map(|set| &set.children).map(Part::id).collect();
     named(element, &format!("{verb}-{}", members.join("-"))).with_children(sets)
+}
+
+/// The settings of a constraint that the cluster would ignore.
+pub(super) fn ignored_settings(constraint: &Part) -> impl Iterator<Item = Complaint> {
+    let value = |name| constraint.attributes.get(name);
+    let needs_one = |set: &Part| set.attributes.get("require-all").is_some();
+    let (is_colocation, sets) = (constraint.name == "rsc_colocation", &constraint.children);
+    let problems = [
+        (
+            value("node-attribute").is_some() && value("rsc").is_none(),
+            "has by_attribute, which works only between two resources: use Colocation::new(a, b, score).by_attribute(..) for each pair",
+        ),
+        (is_colocation && sets.iter().any(needs_one), "has a set with any(), which works only in an order: use independent()"),
+        (!is_colocation && sets.last().is_some_and(needs_one), "has any() in its last set, for which no other set waits"),
+        (
+            value("with-rsc").is_some() && value("rsc") == value("with-rsc"),
+            "colocates a resource with itself, which has no effect",
+        ),
+    ];
+    let found = problems.into_iter().filter(|(has, _)| *has);
+    found
+        .map(|(_, text)| MistakeKind::Inconsistent.about(constraint.id(), format!("the constraint '{}' {text}", constraint.id())))
 }
 
 /// A resource runs only while this cluster has a ticket. Tickets say which of several sites may run it.

@@ -2,9 +2,11 @@
 
 use super::ConfigBuilder;
 use super::error::{Complaint, MistakeKind, excessive_amounts};
+use super::merge::with_clone;
+use super::resource::PRIORITY;
 use crate::analysis::explain::{ValueList, owner_named, set_value};
 use crate::cib::edit::{is_resource, pairs_named};
-use crate::cib::{Cib, parse_integer};
+use crate::cib::{Cib, ElementRef, parse_integer};
 
 #[derive(Debug, Clone)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -43,6 +45,20 @@ impl Edit {
         let what = if matches!(self.owner, Owner::Resource(_)) { "resource" } else { "element or node" };
         let owner = owner_named(cib, id).filter(|owner| matches!(self.owner, Owner::Any(_)) || is_resource(owner.name()));
         let Some(owner) = owner else { return vec![MistakeKind::Unknown.about(id, format!("there is no {what} '{id}'"))] };
+        let mut target = id.clone();
+        if matches!(self.owner, Owner::Resource(_)) {
+            if self.list == ValueList::Utilization && matches!(owner.name(), "group" | "clone") {
+                return vec![
+                    MistakeKind::Inconsistent.about(id, format!("'{id}' is a {}: give needs to its members", owner.name())),
+                ];
+            }
+            if self.list == ValueList::Meta && self.name == PRIORITY {
+                if let Some(complaint) = priority_of_member(owner) {
+                    return vec![complaint];
+                }
+                with_clone(owner).id().unwrap_or(id).clone_into(&mut target);
+            }
+        }
         let value = match &self.value {
             NewValue::Set(value) => Some(value.clone()),
             NewValue::Unset => None,
@@ -51,10 +67,17 @@ impl Edit {
                 Some(present.unwrap_or(0).saturating_add(*more).to_string())
             }
         };
-        set_value(cib, id, self.list, &self.name, value.as_deref());
+        set_value(cib, &target, self.list, &self.name, value.as_deref());
         let amount = value.filter(|_| self.list == ValueList::Utilization).map(|amount| (self.name.clone(), amount));
         excessive_amounts(id, &amount)
     }
+}
+
+/// The complaint if a resource that gets a priority is the member of a group.
+pub(super) fn priority_of_member(resource: ElementRef<'_>) -> Option<Complaint> {
+    let (id, group) = (resource.id()?, resource.parent().filter(|parent| parent.name() == "group")?.id()?);
+    let text = format!("'{id}' is a member of '{group}', which is placed as a whole: give the priority to the group");
+    Some(MistakeKind::Inconsistent.about(id, text))
 }
 
 impl ConfigBuilder {

@@ -1,6 +1,7 @@
 //! Why a configuration is refused.
 
 use crate::analysis::check::{Code, Finding};
+use crate::base::limits::Excess;
 use crate::cib::edit::is_id;
 use crate::cib::{CibError, xml_id};
 use crate::model::Severity;
@@ -42,9 +43,9 @@ pub enum MistakeKind {
     Unknown,
     /// An update removes a resource that another one needs, or a node that may still run resources.
     StillNeeded,
-    /// An amount is more than the scheduler can count.
+    /// An amount is more than the scheduler can count, or the configuration is past a [limit](crate::Limits).
     TooLarge,
-    /// The settings of a resource don't fit together.
+    /// The settings of a resource or a constraint don't fit together, so one of them would have no effect.
     Inconsistent,
     /// Nothing can fence.
     NoFencing,
@@ -82,6 +83,12 @@ impl ConfigError {
     }
 }
 
+impl From<Excess> for ConfigError {
+    fn from(excess: Excess) -> Self {
+        Self { problems: vec![excess.to_string()], mistakes: vec![Mistake { kind: MistakeKind::TooLarge, id: excess.element }] }
+    }
+}
+
 impl From<CibError> for ConfigError {
     fn from(error: CibError) -> Self {
         Self::of(MistakeKind::Unreadable, [error])
@@ -109,7 +116,16 @@ pub(super) fn is_error(finding: &Finding) -> bool {
     finding.severity == Severity::Error
 }
 
-/// Old files may have names that mean nothing. In a program they are typing errors.
+/// Old files may have settings that the cluster ignores or reads otherwise. In a program they are mistakes.
 pub(super) fn is_error_in_program(finding: &Finding) -> bool {
-    is_error(finding) || matches!(finding.code, Code::UnknownNode | Code::UnknownOption | Code::MisplacedSetting)
+    is_error(finding)
+        || matches!(
+            finding.code,
+            Code::UnknownNode
+                | Code::UnknownOption
+                | Code::UnknownMetaAttribute
+                | Code::MisplacedSetting
+                | Code::SuspiciousUnit
+                | Code::SchedulerWarning
+        )
 }

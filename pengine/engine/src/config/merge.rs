@@ -2,8 +2,9 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
+use super::constraint::ignored_settings;
 use super::dependents;
-use super::edit::Edit;
+use super::edit::{Edit, priority_of_member};
 use super::error::{Complaint, MistakeKind, excessive_amounts, invalid_id};
 use super::part::{Part, Values};
 use super::{
@@ -12,7 +13,7 @@ use super::{
 };
 use crate::agent::{AgentClass, AgentName};
 use crate::cib::edit::{Sets, is_resource, pairs_named, remove_mentions_of_nodes};
-use crate::cib::{Cib, EditableCib, ElementId, ElementRef, xml_id};
+use crate::cib::{Cib, EditableCib, ElementId, ElementRef, Score, parse_bool, parse_interval_ms, xml_id};
 use crate::crm_language;
 
 /// The meta-attributes that commands set on a running cluster. An update must not start what somebody has stopped.
@@ -25,9 +26,12 @@ impl ConfigBuilder {
         ConfigError::if_any(self.problems())?;
         self.remove_from(&mut cib)?;
         self.write_options(&mut cib);
+        ConfigError::if_any(self.unusable_fencing(&cib))?;
         self.write_nodes(&mut cib);
         self.write_resources(&mut cib);
+        ConfigError::if_any(self.priorities_of_members(&cib))?;
         self.write_constraints(&mut cib);
+        ConfigError::if_any(self.attributes_with_clones(&cib))?;
         if !self.levels.is_empty() {
             replace_by_id(&mut cib, "fencing-topology", &self.levels);
         }
@@ -55,6 +59,7 @@ impl ConfigBuilder {
             }
             problems.extend(excessive_amounts(name, &capacities.0));
         }
+        problems.extend(self.constraints.iter().flat_map(ignored_settings));
         let mut ids = FxHashSet::default();
         for id in self.constraints.iter().map(Part::id) {
             problems.extend(invalid_id(id));
@@ -107,6 +112,22 @@ impl ConfigBuilder {
         }
     }
 
+    /// The settings that rely on a fencing which can't happen.
+    fn unusable_fencing(&self, cib: &EditableCib) -> Vec<Complaint> {
+        let mut problems = Vec::new();
+        if self.options.get("fencing-timeout").and_then(parse_interval_ms) == Some(0) {
+            let text = "no fencing can succeed with a timeout of 0: give it the time that your slowest device needs";
+            problems.push(MistakeKind::NoFencing.about("fencing-timeout", text.to_owned()));
+        }
+        let switch = cib.section("crm_config").and_then(|all| pairs_named(all, "cluster_property_set", "fencing-enabled").next());
+        if switch.and_then(|pair| parse_bool(pair.attr("value")?)) == Some(false) {
+            for Resource { id, .. } in self.resources.iter().filter(|resource| resource.fences_on_failure()) {
+                problems.push(MistakeKind::Inconsistent.about(id, format!("'{id}' has OnFail::Fence, but fencing is off")));
+            }
+        }
+        problems
+    }
+
     fn write_nodes(&self, cib: &mut EditableCib) {
         let known = children(cib, "nodes").filter_map(|node| Some((node.attr("uname")?.to_ascii_lowercase(), node.element_id())));
         let (known, section): (FxHashMap<String, ElementId>, _) = (known.collect(), cib.section_mut("nodes"));
@@ -139,6 +160,38 @@ impl ConfigBuilder {
             place.into_iter().for_each(|place| cib.tree_mut().move_before(new, place));
             take_over(cib, new, &mut old);
         }
+    }
+
+    /// A primitive that replaces the member of a group stays in that group, where a priority of its own has no effect.
+    fn priorities_of_members(&self, cib: &EditableCib) -> Vec<Complaint> {
+        let with_priority = self.resources.iter().filter(|resource| resource.priorities().next().is_some());
+        let ids: FxHashSet<&str> = with_priority.map(|resource| resource.id.as_str()).collect();
+        resources(cib)
+            .filter(|resource| resource.id().is_some_and(|id| ids.contains(id)))
+            .filter_map(priority_of_member)
+            .collect()
+    }
+
+    /// A colocation with a clone ignores its attribute if it is mandatory, or if it pairs the instances of two clones (COLO-61).
+    fn attributes_with_clones(&self, cib: &EditableCib) -> Vec<Complaint> {
+        let by_attribute = self.constraints.iter().filter(|part| part.attributes.get("node-attribute").is_some());
+        let ids: FxHashSet<&str> = by_attribute.map(Part::id).collect();
+        let clones: FxHashSet<&str> =
+            children(cib, "resources").filter(|resource| resource.name() == "clone").filter_map(ElementRef::id).collect();
+        let mut problems = Vec::new();
+        for constraint in children(cib, "constraints") {
+            let Some(id) = constraint.id().filter(|id| ids.contains(id)) else { continue };
+            let is_clone = |end| constraint.attr(end).is_some_and(|resource| clones.contains(resource));
+            let is_mandatory = constraint.attr("score") == Some(&Score::MUST.to_string());
+            if is_clone("with-rsc") && constraint.attr("with-rsc-role").is_none() && (is_mandatory || is_clone("rsc")) {
+                let text = format!(
+                    "the constraint '{id}' has by_attribute, which has no effect between two clones, or with Score::MUST and a clone \
+                     to follow: use a location rule on the attribute"
+                );
+                problems.push(MistakeKind::Inconsistent.about(id, text));
+            }
+        }
+        problems
     }
 
     fn write_constraints(&self, cib: &mut EditableCib) {
@@ -177,7 +230,7 @@ fn resources(cib: &EditableCib) -> impl Iterator<Item = ElementRef<'_>> {
 }
 
 /// The clone of a resource, or else the resource itself.
-fn with_clone(resource: ElementRef<'_>) -> ElementRef<'_> {
+pub(super) fn with_clone(resource: ElementRef<'_>) -> ElementRef<'_> {
     resource.parent().filter(|parent| matches!(parent.name(), "clone" | "master")).unwrap_or(resource)
 }
 

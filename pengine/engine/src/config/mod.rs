@@ -34,7 +34,7 @@ mod view;
 use std::sync::OnceLock;
 use std::time::Duration;
 
-use crate::analysis::check::{Finding, check};
+use crate::analysis::check::{Finding, check_stored};
 use crate::cib::storable::check_element;
 use crate::cib::{Cib, ElementRef};
 use crate::crm_language;
@@ -68,7 +68,7 @@ pub const fn secs(seconds: u64) -> Duration {
     Duration::from_secs(seconds)
 }
 
-/// A configuration in which [`check`] finds no error. [The module](self) has an example.
+/// A configuration in which [`check`](crate::analysis::check::check) finds no error. [The module](self) has an example.
 #[derive(Debug, Clone)]
 pub struct Config {
     cib: Cib,
@@ -86,8 +86,9 @@ impl Config {
     ///
     /// # Errors
     ///
-    /// The configuration has errors.
+    /// The configuration has errors, or is past a [limit](crate::Limits).
     pub fn from_cib(cib: &Cib) -> Result<Self, ConfigError> {
+        cib.check_limits(&Settings::default())?;
         let config = Self::of(Self::without_state(cib))?;
         ConfigError::of_findings(config.warnings().iter().filter(|finding| error::is_error(finding)))?;
         Ok(config)
@@ -130,7 +131,7 @@ impl Config {
     #[must_use]
     pub fn warnings(&self) -> &[Finding] {
         // The text of a document that can be stored is a CIB.
-        self.findings.get_or_init(|| check(&self.cib.to_xml(), 0).map(|found| found.findings).unwrap_or_default())
+        self.findings.get_or_init(|| check_stored(&self.cib.to_xml(), 0).map(|found| found.findings).unwrap_or_default())
     }
 }
 
@@ -142,7 +143,8 @@ impl serde::Serialize for Config {
     }
 }
 
-/// It must pass the same checks as in [`Config::from_cib`], except that a resource may be banned from all nodes.
+/// It must pass the same checks as in [`Config::from_cib`], except that a resource may be banned from all nodes, and that it may be
+/// past a limit.
 #[cfg(feature = "serde")]
 impl<'de> serde::Deserialize<'de> for Config {
     fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {

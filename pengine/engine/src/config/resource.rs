@@ -8,6 +8,9 @@ use crate::agent::AgentName;
 use crate::analysis::check::CALLER;
 use crate::cib::Score;
 
+/// The cluster places a group or clone as a whole, so it reads this meta-attribute only from the outermost resource.
+pub(super) const PRIORITY: &str = "priority";
+
 /// A service that the cluster keeps running, or a group of them.
 ///
 /// ```
@@ -221,9 +224,10 @@ impl Resource {
         self.meta("resource-stickiness", score.into())
     }
 
-    /// If there is no room for all resources, those with a higher priority run.
+    /// If there is no room for all resources, those with a higher priority run. It is between -1,000,000 and 1,000,000. A group
+    /// has one priority, which you can give to it or to any of its members.
     pub fn priority(self, priority: i32) -> Self {
-        self.meta("priority", priority)
+        self.meta(PRIORITY, priority)
     }
 
     /// It leaves a node after so many failures there. By default it restarts in place, and only a failed start moves it.
@@ -290,6 +294,18 @@ impl Resource {
         !self.needs.0.is_empty() || self.members.iter().flatten().any(|member| !member.needs.0.is_empty())
     }
 
+    /// Whether a failure of it or of a member is to get the node fenced.
+    pub(super) fn fences_on_failure(&self) -> bool {
+        let mut monitors = self.members.iter().flatten().chain([self]).filter_map(|resource| resource.monitor.as_ref());
+        monitors.any(|monitor| monitor.on_fail == Some(OnFail::Fence))
+    }
+
+    /// The priorities of its clone, of itself and of its members.
+    pub(super) fn priorities(&self) -> impl Iterator<Item = &str> {
+        let members = self.members.iter().flatten().map(|member| &member.meta);
+        self.clone.iter().chain([&self.meta]).chain(members).filter_map(|meta| meta.get(PRIORITY))
+    }
+
     /// The mistakes that a check of the document would not find.
     pub(super) fn problems(&self) -> Vec<Complaint> {
         let mut problems = self.own_problems();
@@ -307,7 +323,25 @@ impl Resource {
         let has_operations = self.monitor.is_some() || self.timeout.is_some() || !self.timeouts.0.is_empty();
         let has_no_interval = self.monitor.as_ref().is_some_and(|monitor| monitor.interval.as_millis() == 0);
         let has_promoted_max = self.clone.as_ref().is_some_and(|clone| clone.get("promoted-max").is_some());
+        let (is_group, priority) = (self.members.is_some(), self.priorities().next());
+        let is_too_high = |text: &str| text.parse::<i32>().is_ok_and(|number| Score::new(number.into()).value() != number);
+        let is_of_clone = |name| self.clone.is_some() && self.meta.get(name).is_some();
         let problems = [
+            (is_group && self.agent != Self::new("").agent, "is a group: give a kind or an agent to its members"),
+            (is_group && !self.needs.0.is_empty(), "is a group: give needs to its members"),
+            (
+                self.priorities().any(|other| Some(other) != priority),
+                "has different priorities, but a group or clone is placed as a whole: give it only one",
+            ),
+            (self.meta.get(PRIORITY).is_some_and(is_too_high), "has a priority that is not between -1,000,000 and 1,000,000"),
+            (
+                self.meta.get("migration-threshold") == Some("0"),
+                "can't move after 0 failures: use at least 1, or leave the setting out",
+            ),
+            (
+                is_of_clone("notify") || is_of_clone("globally-unique") || is_of_clone("ordered") && !is_group,
+                "has notify, ordered or globally-unique, which only its clone can have: use clone_meta",
+            ),
             (self.members.as_ref().is_some_and(Vec::is_empty), "is a group without members"),
             (self.members.is_some() && has_operations, "is a group: give monitors and timeouts to its members"),
             (has_no_interval, "has a monitor without an interval"),
@@ -320,6 +354,18 @@ impl Resource {
 
     /// The resource as an element, inside its clone if it has one.
     pub(super) fn part(&self) -> Part {
+        let mut resource = self.clone();
+        for meta in resource.members.iter_mut().flatten().map(|member| &mut member.meta).chain([&mut resource.meta]) {
+            meta.0.retain(|(name, _)| name != PRIORITY);
+        }
+        // The parts inherit it.
+        if let Some(priority) = self.priorities().next() {
+            resource.clone.as_mut().unwrap_or(&mut resource.meta).set(PRIORITY, priority);
+        }
+        resource.part_as_it_is()
+    }
+
+    fn part_as_it_is(&self) -> Part {
         let part = match &self.members {
             Some(members) => {
                 self.element("group").with_children(members.iter().map(|member| member.primitive(self.promotion.is_some())))

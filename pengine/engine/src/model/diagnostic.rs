@@ -4,6 +4,8 @@
 
 use std::fmt;
 
+use crate::base::limits::Excess;
+
 /// How much a diagnostic matters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
@@ -50,6 +52,9 @@ impl fmt::Display for Diagnostic {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[allow(missing_docs)]
 pub enum Problem {
+    #[error("Planning nothing, because {0}")]
+    PastLimit(Excess),
+
     // Resources.
     #[error("Ignoring <{kind}> resource without ID")]
     ResourceWithoutId { kind: String },

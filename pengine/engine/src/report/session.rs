@@ -158,6 +158,7 @@ fn run_phases(
     cib.note_given_time(options.datetime.as_deref());
     cib.notes().iter().for_each(|note| presenter.note(note));
     let settings_now = settings(time, options, options.sanitized);
+    cib.check_limits(&settings_now)?;
     let mut snapshot = Snapshot::read(&cib, &settings_now);
     presenter.current_status(&mut snapshot.run);
     if !options.injections.is_empty() {

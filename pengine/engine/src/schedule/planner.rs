@@ -57,6 +57,8 @@ struct Memory {
     root: RootContent,
     sanitized: bool,
     limits: Limits,
+    /// The configuration is known to be within the limits.
+    is_judged: bool,
     /// After so many more changes, most of what the configuration knows about histories is out of date.
     changes_left: usize,
 }
@@ -71,11 +73,27 @@ enum Outdated {
 impl Planner {
     /// Plans for a CIB. It notices by itself what was changed since the last call, and whether it is another CIB.
     pub fn schedule<'c>(&'c mut self, cib: &'c mut Cib, settings: &'c Settings) -> Schedule<'c> {
+        // The limits depend only on the configuration, so most calls need not judge them again.
+        let is_judged = self.memory.as_ref().is_some_and(|memory| memory.is_judged && memory.has_configuration_of(cib, settings));
+        if !is_judged && let Err(excess) = cib.check_limits(settings) {
+            self.memory = None;
+            return super::limits::refusal(cib, settings, excess);
+        }
+        self.plan(cib, settings, true)
+    }
+
+    /// The same for the configuration that a cluster already has, even if that is past a limit.
+    pub(crate) fn schedule_stored<'c>(&'c mut self, cib: &'c mut Cib, settings: &'c Settings) -> Schedule<'c> {
+        self.plan(cib, settings, false)
+    }
+
+    fn plan<'c>(&'c mut self, cib: &'c mut Cib, settings: &'c Settings, is_judged: bool) -> Schedule<'c> {
         if settings.keep_scores || settings.keep_utilization || settings.keep_causes {
-            return super::schedule(cib, settings);
+            return super::schedule_stored(cib, settings);
         }
         *self.excerpts = Default::default();
         if let Some(mut memory) = self.memory.take() {
+            memory.is_judged = is_judged;
             let outdated = memory.follow(cib, settings);
             let is_worn_out = memory.changes_left == 0 || matches!(outdated, Outdated::Configuration);
             if let (Outdated::Components(changed), Some(baseline)) = (outdated, &mut memory.baseline)
@@ -89,13 +107,13 @@ impl Planner {
         }
         // Rules can give another configuration at another time.
         if has_rules(cib) {
-            return super::schedule(cib, settings);
+            return super::schedule_stored(cib, settings);
         }
         let watch = cib.tree_mut().watch();
         let (configuration, schedule, baseline) = Configuration::plan_first(cib, settings);
         let Settings { now, sanitized, limits, .. } = *settings;
         let (root, changes_left) = (RootContent::of(cib), schedule.run.cluster.resources.len());
-        self.memory = Some(Memory { configuration, baseline, watch, now, root, sanitized, limits, changes_left });
+        self.memory = Some(Memory { configuration, baseline, watch, now, root, sanitized, limits, is_judged, changes_left });
         schedule
     }
 
@@ -114,6 +132,12 @@ impl Planner {
 impl Memory {
     fn is_for(&self, cib: &Cib, settings: &Settings) -> bool {
         (self.sanitized, self.limits) == (settings.sanitized, settings.limits) && self.root == RootContent::of(cib)
+    }
+
+    fn has_configuration_of(&self, cib: &Cib, settings: &Settings) -> bool {
+        let root = cib.root();
+        let Some(changes) = root.tree().changes_since(&self.watch).filter(|_| self.is_for(cib, settings)) else { return false };
+        !changes.iter().any(|change| is_configuration(cib.element(change.place()), root.element_id()))
     }
 
     /// Follows the changes since the last plan.

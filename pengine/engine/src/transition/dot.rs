@@ -69,7 +69,9 @@ impl Names {
         let mut names = Self { text: String::new(), ends: Vec::with_capacity(wanted.len()) };
         for (id, &is_wanted) in run.plan.graph.node_indices().zip(wanted) {
             if is_wanted {
+                let start = names.text.len();
                 write_name(run, id, options, &mut names.text)?;
+                escape_from(start, &mut names.text);
             }
             names.ends.push(names.text.len());
         }
@@ -80,6 +82,14 @@ impl Names {
     fn get(&self, id: ActionId) -> &str {
         let start = id.index().checked_sub(1).map_or(0, |before| self.ends[before]);
         &self.text[start..self.ends[id.index()]]
+    }
+}
+
+/// Keeps the end of a text from closing the quotation marks around it.
+fn escape_from(start: usize, text: &mut String) {
+    if text.as_bytes()[start..].iter().any(|byte| matches!(byte, b'"' | b'\\')) {
+        let name = text.split_off(start);
+        text.push_str(&name.replace('\\', "\\\\").replace('"', "\\\""));
     }
 }
 

@@ -43,7 +43,7 @@ pub enum ReadError {
     #[error("this is a {0} archive; unpack it, and name the CIB that was in it")]
     Archive(&'static str),
     /// The file is not text of any kind.
-    #[error("this is a binary file, but a CIB is text")]
+    #[error("this is a binary file or a damaged text: it contains a NUL byte")]
     Binary,
     /// The text is not in the encoding that it should have. Without a declaration, that is UTF-8.
     #[error(

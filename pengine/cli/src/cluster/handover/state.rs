@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use pengine::cib::{ElementRef, is_true};
 use pengine::record::{Entry, configured_remotes};
 use pengine::transition::{Action, Work};
-use pengine::{Cib, Settings, Snapshot, schedule};
+use pengine::{Cib, Settings, Snapshot};
 use pengine_controller::core::change::{Editor, set_option};
 use pengine_controller::core::{FORMER_REMOTES, base_name};
 
@@ -28,7 +28,8 @@ pub(super) fn is_in_maintenance(cib: &Cib) -> bool {
 }
 
 fn actions(cib: &Cib) -> Vec<Action> {
-    schedule(cib, &settings()).transition().to_graph().node_weights().cloned().collect()
+    // For a cluster that is past a limit, `schedule` has an empty plan, which would look like an idle cluster.
+    Snapshot::read(cib, &settings()).schedule().transition().to_graph().node_weights().cloned().collect()
 }
 
 fn state_of(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {

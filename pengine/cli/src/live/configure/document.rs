@@ -8,7 +8,7 @@ use pengine::cib::{EditableCib, write_xml};
 use pengine::crm_language::{WriteOptions, is_language, write};
 use pengine::outcome::Prediction;
 use pengine::search::Events;
-use pengine::{AgentRecords, KeptHolds};
+use pengine::{AgentRecords, Cib, KeptHolds, Settings};
 use pengine_control::{Change, CibChange, Original, Version};
 use pengine_controller::forecast::of_prediction;
 use pengine_host::agents::AgentCatalog;
@@ -139,6 +139,17 @@ impl<'d> Document<'d> {
             .map_err(|error| unusable(&source, error))
     }
 
+    /// Fails if a change takes a file past a limit. A cluster judges that itself.
+    fn check_limits(&self, changed: &EditableCib) -> Result<(), CommandError> {
+        let parse = |cib: &EditableCib| Cib::parse(cib.to_xml()).map_err(|error| CommandError::new(status::UNUSABLE, error));
+        let (changed, settings) = (parse(changed)?, Settings { now: real_now(), ..Settings::default() });
+        if changed.check_limits(&settings).is_ok() {
+            return Ok(());
+        }
+        let judged = changed.check_limits_since(&parse(&self.read()?.0)?, &settings);
+        judged.map_err(|excess| CommandError::new(status::UNUSABLE, format_args!("nothing was changed, because {excess}")))
+    }
+
     /// Saves a changed CIB. Fails if somebody else has changed the same things in the cluster's since it was read. `named` are the
     /// resources that the command names.
     pub fn save(&self, cib: &EditableCib, base: &Base, edit: &EditArgs, named: &[String]) -> Result<(), CommandError> {
@@ -156,6 +167,7 @@ impl<'d> Document<'d> {
                 let failed = |error| {
                     CommandError::new(status::CANNOT_CREATE, format_args!("could not write '{}': {error}", path.display()))
                 };
+                self.check_limits(cib)?;
                 // The file stays in its form.
                 let old = Source::of(path).read_text().ok();
                 let is_text = old.as_deref().map_or_else(|| path.extension().is_some_and(|end| end == "crm"), is_language);

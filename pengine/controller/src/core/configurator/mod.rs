@@ -464,7 +464,7 @@ pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<D
             ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
         }
         keep_masked_secrets(context.document.cib(), cib)?;
-        check_configuration(context.document.cib(), cib)?;
+        check_configuration(context.document.cib(), cib, context.now.epoch_s)?;
         align_renamed_options(context.document.cib(), cib);
         corrections = context.members.known(context.settings.has_cluster).reconcile(cib, reconciliation)?;
         check_watchdogs(context, cib)?;

@@ -127,8 +127,9 @@ impl Audit {
     ///
     /// # Errors
     ///
-    /// If the premises name an unknown node, or if it is ambiguous what to change for them.
+    /// If the premises name an unknown node, or if it is ambiguous what to change for them. If the configuration is past a limit.
     pub fn begin_with(cib: &Cib, settings: &Settings, premises: &Premises) -> Result<Self, SimulateError> {
+        cib.check_limits(settings)?;
         let (premises, values) = healthy_values::added_to(premises, cib, settings)?;
         let mut audit = Self::on_premises(cib, settings, &premises)?;
         audit.assumptions.extend((!values.is_empty()).then_some(Assumption::HealthyAttributes(values)));

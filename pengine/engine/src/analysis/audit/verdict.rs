@@ -17,7 +17,7 @@ use crate::cib::edit::MoveKind;
 use crate::cib::{Cib, NoQuorumPolicy};
 use crate::model::{Cluster, NodeId};
 use crate::read::history::matching::base_name;
-use crate::schedule::{Snapshot, schedule};
+use crate::schedule::{Snapshot, schedule_stored};
 
 /// So many weak points get causes that need plans. Each plan is one for the whole cluster.
 const EXPLAINED: usize = 10;
@@ -217,7 +217,7 @@ impl Audit {
     }
 
     fn blockers(&self, cib: &Cib) -> Vec<Cause> {
-        let blockers = schedule(cib, &self.settings).stuck_behind().into_iter().take(SUBJECTS);
+        let blockers = schedule_stored(cib, &self.settings).stuck_behind().into_iter().take(SUBJECTS);
         blockers.map(|(behind, obstacle)| Cause::Stuck { behind, has_failed: obstacle == Blocker::Blocked }).collect()
     }
 

@@ -40,7 +40,7 @@ pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
 use crate::model::{BanReason, Cluster, PinReason, Precautions, Settings};
-use crate::schedule::{Planner, Schedule, Snapshot, schedule};
+use crate::schedule::{Planner, Schedule, Snapshot, schedule, schedule_stored};
 
 /// Whose decisions are wanted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -81,7 +81,10 @@ impl Policy {
 /// Decides what a cluster has to do.
 #[must_use]
 pub fn decide<'c>(cib: &'c Cib, settings: &'c Settings, policy: Policy) -> Schedule<'c> {
-    schedule(cib, settings).under(policy)
+    match policy {
+        Policy::Pacemaker => schedule(cib, settings),
+        Policy::Careful => schedule_stored(cib, settings).under(policy),
+    }
 }
 
 impl Planner {
@@ -99,7 +102,7 @@ impl Planner {
         settings: &Settings,
         read: impl FnOnce(&mut Schedule<'_>) -> T,
     ) -> T {
-        let quick = self.schedule(cib, settings);
+        let quick = self.schedule_stored(cib, settings);
         if policy == Policy::Pacemaker || !quick.is_excerpt() || !quick.may_need_precautions() {
             return read(&mut quick.under(policy));
         }

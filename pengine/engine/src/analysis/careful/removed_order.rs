@@ -6,7 +6,7 @@ use crate::cib::edit::{Sets, section};
 use crate::cib::{Cib, ElementId, ElementRef};
 use crate::model::Settings;
 use crate::read::history::matching::base_name;
-use crate::schedule::schedule;
+use crate::schedule::schedule_stored;
 use crate::transition::{Action, Work};
 
 /// The primitives in an order in which the cluster could stop all of them, if it managed all.
@@ -23,7 +23,7 @@ pub fn stop_order(cib: &Cib, settings: &Settings) -> Vec<String> {
     let options = section(stopping.tree_mut(), cib.root().element_id(), "crm_config");
     Sets::of(stopping.tree_mut(), options, "cluster_property_set").set("stop-all-resources", Some("true"));
     let Ok(stopping) = Cib::parse(stopping.to_xml()) else { return Vec::new() };
-    let graph = schedule(&stopping, settings).transition().to_graph();
+    let graph = schedule_stored(&stopping, settings).transition().to_graph();
     let stopped = |index| match graph.node_weight(index)? {
         Action::Work(Work::Stop { resource, .. }) => Some(base_name(resource).to_owned()),
         _ => None,

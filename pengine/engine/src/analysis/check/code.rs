@@ -199,6 +199,10 @@ codes! {
     "The document comes from a cluster with a newer feature set than this program knows. pengine can't interpret such a CIB \
      reliably, so it schedules no actions and checks only ids and references. Use a newer version of pengine. If you wrote the \
      document yourself, correct the attribute crm_feature_set.";
+    /// The configuration is larger than pengine supports.
+    PastLimit, "past-limit", Error,
+    "A clone, bundle, resource set or rule is larger than pengine supports. The message names the limit and its number. pengine \
+     doesn't plan for such a configuration, and a cluster refuses it. Nothing else is checked until it is within the limits.";
     /// The scheduler reports a problem, which the message describes.
     SchedulerWarning, "scheduler-warning", Warning,
     "The scheduler reports a problem with a part of the configuration: it ignores or resets that part, or a future version won't \

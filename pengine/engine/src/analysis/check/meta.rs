@@ -7,7 +7,7 @@ use super::vocabulary::{
     Concern, Home, OPERATION_SETTINGS, home_of, is_one_of, is_option, meant_meta_attribute, meta_attribute, shortened_score,
 };
 use super::{Code, collector::FindingCollector};
-use crate::base::spelling::{nearest, suggestion};
+use crate::base::spelling::{has_typographic_quotes, nearest, suggestion};
 use crate::cib::{ON_FAIL, parse_bool};
 
 /// The node attributes that switch something on.
@@ -217,6 +217,15 @@ pub(super) fn check_names(collector: &mut FindingCollector<'_>) {
         if let Some(message) = pair.attribute("name").and_then(name_problem) {
             collector.typo(Code::InvalidValue, pair, "name", message);
         }
+    }
+}
+
+/// Finds values that were pasted with the quotation marks of a guide or a mail. No message has the value, which may be a password.
+pub(super) fn check_quotes(collector: &mut FindingCollector<'_>) {
+    for pair in collector.named("nvpair").filter(|pair| pair.attribute("value").is_some_and(has_typographic_quotes)) {
+        let name = pair.attribute("name").unwrap_or_default();
+        let message = format!("typographic quotation marks have become a part of the value of {name}; write \" or ' instead");
+        collector.typo(Code::InvalidValue, pair, "value", message);
     }
 }
 

@@ -104,7 +104,25 @@ pub fn check(text: &str, now: i64) -> Result<Findings, CibError> {
 pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibError> {
     let text = without_status(text, cib);
     let document = parse_document(&text)?;
-    Ok(collect(&document, cib, now).finish())
+    let excesses = cib.excesses(&Settings { now, ..Settings::default() });
+    if excesses.is_empty() {
+        return Ok(collect(&document, cib, now).finish());
+    }
+    let mut collector = FindingCollector::new(&document);
+    for excess in excesses {
+        let element = excess.element.as_deref().map_or_else(|| collector.named("resources").next(), |id| collector.element(id));
+        collector.note(Code::PastLimit, element.unwrap_or_else(|| collector.root()), "id", excess.to_string());
+    }
+    Ok(collector.finish())
+}
+
+/// Like [`check`], but goes on if the text is past a limit. A change of such a configuration needs all findings, or its old errors
+/// would count as new ones once it is repaired.
+pub(crate) fn check_stored(text: &str, now: i64) -> Result<Findings, CibError> {
+    let cib = Cib::parse(text)?;
+    let text = without_status(text, &cib);
+    let document = parse_document(&text)?;
+    Ok(collect(&document, &cib, now).finish())
 }
 
 /// Whether a configuration has resources, but neither nodes nor the fence device that it needs. Guides print such parts.
@@ -144,6 +162,7 @@ fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollec
     options::check(&mut collector, is_of_pengined(cib));
     meta::check(&mut collector);
     meta::check_names(&mut collector);
+    meta::check_quotes(&mut collector);
     operations::check(&mut collector);
     times::check(&mut collector);
     location_texts::check(&mut collector);
@@ -207,9 +226,10 @@ pub fn check_structure(text: &str) -> Result<Findings, CibError> {
 }
 
 /// The findings that a changed text has, and the text before the change has not. A text that is no CIB has none.
+/// [`Cib::check_limits_since`] judges the limits.
 #[must_use]
 pub fn new_findings(before: &str, after: &str, now: i64) -> Vec<Finding> {
-    only_in_second(before, after, |text| check(text, now))
+    only_in_second(before, after, |text| check_stored(text, now))
 }
 
 /// The same for what [`check_structure`] finds.

@@ -16,7 +16,7 @@ use crate::model::{
 use crate::plan::selection::inputs::Selection;
 use crate::schedule::Schedule;
 
-/// The name that an explanation was asked for doesn't exist.
+/// Why nothing is known about the name that an explanation was asked for.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Unknown {
     /// There is no resource of this name.
@@ -25,6 +25,9 @@ pub enum Unknown {
     /// There is no node of this name.
     #[error("there is no node '{0}'")]
     Node(String),
+    /// The document is past a limit, so nothing was planned for it.
+    #[error(transparent)]
+    PastLimit(#[from] crate::base::limits::Excess),
 }
 
 /// Whether a node can run resources, and if not, why. Scores don't matter here.
@@ -126,6 +129,7 @@ impl<'s, 'c> ExplainContext<'s, 'c> {
 
     /// Finds a resource by its id. The configured id of a cloned resource finds the clone.
     pub fn resource(&self, name: &str) -> Result<ResourceId, Unknown> {
+        self.check_planned()?;
         let cluster = &self.run.cluster;
         let exact = cluster.all_resources().into_iter().find(|&at| cluster[at].id == name);
         let found = exact.or_else(|| cluster.find_for_constraint(name)).or_else(|| {
@@ -135,7 +139,15 @@ impl<'s, 'c> ExplainContext<'s, 'c> {
         found.ok_or_else(|| Unknown::Resource(name.to_owned()))
     }
 
+    fn check_planned(&self) -> Result<(), Unknown> {
+        match self.run.diagnostics.first().map(|diagnostic| &diagnostic.what) {
+            Some(crate::model::Problem::PastLimit(excess)) => Err(excess.clone().into()),
+            _ => Ok(()),
+        }
+    }
+
     pub fn node(&self, name: &str) -> Result<NodeId, Unknown> {
+        self.check_planned()?;
         self.run.cluster.node_named(name).ok_or_else(|| Unknown::Node(name.to_owned()))
     }
 

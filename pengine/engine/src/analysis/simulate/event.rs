@@ -146,6 +146,9 @@ pub enum SimulateError {
     /// An operation can't be injected for this resource (SIM-77).
     #[error("{0}")]
     Refused(Refusal),
+    /// The configuration is past a limit.
+    #[error(transparent)]
+    PastLimit(#[from] crate::base::limits::Excess),
 }
 
 impl fmt::Display for Refusal {

@@ -2,7 +2,8 @@
 
 use roxmltree::{Error, TextPos};
 
-use super::open_element::{OpenElement, open_at_end};
+use super::MAX_NODES;
+use super::open_element::{OpenElement, line_and_column, open_at_end};
 
 /// Why a text is not a usable CIB.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -13,7 +14,14 @@ pub enum CibError {
     )]
     #[allow(missing_docs)]
     CutOff { element: String, line: u32, column: u32 },
-    /// The text is not well-formed, or has a document type declaration.
+    /// The text has a document type declaration, with which a small document could expand into a huge one.
+    #[error("line {line}, column {column}: a document type declaration (<!DOCTYPE ...>) is not allowed in a CIB; remove it")]
+    #[allow(missing_docs)]
+    DocumentType { line: u32, column: u32 },
+    /// The text has more elements, comments and texts than are supported.
+    #[error("the document has more than {MAX_NODES} XML nodes, which is the limit 'xml_nodes'; no real CIB is that large")]
+    TooManyNodes,
+    /// The text is not well-formed.
     #[error("line {line}, column {column}: this is not well-formed XML: {message}")]
     #[allow(missing_docs)]
     NotXml { message: String, line: u32, column: u32 },
@@ -55,6 +63,13 @@ impl CibError {
         let TextPos { row: line, col: column } = error.pos();
         if is_web_page(text) {
             return Self::NotXml { message: WEB_PAGE.to_owned(), line, column };
+        }
+        if matches!(error, Error::NodesLimitReached) {
+            return Self::TooManyNodes;
+        }
+        if matches!(error, Error::DtdDetected) {
+            let (line, column) = line_and_column(text, text.find("<!DOCTYPE").unwrap_or_default());
+            return Self::DocumentType { line, column };
         }
         // The parser reports some early ends at their place, and others at the start.
         let may_be_early_end = |open: &OpenElement<'_>| {

@@ -49,6 +49,9 @@ pub(crate) fn parse_document(text: &str) -> Result<Document<'_>, CibError> {
 /// Parses an XML text that has no document type declaration.
 pub(crate) fn parse_tree(text: String) -> Result<(Tree, ElementId), CibError> {
     passes::count(|passes| passes.parsed_bytes += text.len());
+    if has_too_many_tags(&text) {
+        return Err(CibError::TooManyNodes);
+    }
     let (mut tree, root) = match Tree::from_ordinary_text(&text) {
         Some(read) => read,
         None => match parse_document(&text) {
@@ -59,6 +62,12 @@ pub(crate) fn parse_tree(text: String) -> Result<(Tree, ElementId), CibError> {
     };
     tree.adopt_text(text);
     Ok((tree, root))
+}
+
+/// The parser would find that out only after it has built all those nodes. A text of a usual size isn't even looked at.
+fn has_too_many_tags(text: &str) -> bool {
+    let most = MAX_NODES as usize;
+    text.len() > most * "<a/>".len() && text.split('<').skip(1).filter(|tag| !tag.starts_with('/')).nth(most).is_some()
 }
 
 /// Makes sure that a parsed document is a CIB. Returns its schema.
@@ -278,7 +287,7 @@ mod tests {
     fn errors_say_where_and_what() {
         let message = |text: &str| Cib::parse(text).unwrap_err().to_string();
         assert!(message("<cib>\n  <a></b>\n</cib>").starts_with("line 2, column "));
-        assert!(message("<!DOCTYPE cib [<!ENTITY a 'b'>]><cib validate-with='none'/>").contains("not well-formed XML"));
+        assert!(message("\n<!DOCTYPE cib [<!ENTITY a 'b'>]><cib/>").starts_with("line 2, column 1: a document type"));
         assert!(message("\n <crm/>").starts_with("line 2, column 2: a CIB begins with a <cib> element"));
         assert!(message("<cib/>").contains("no validate-with attribute"));
         for page in ["<!doctype HTML>\n<p>", "<html><br></html>", "<html/>"] {

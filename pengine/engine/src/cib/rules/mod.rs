@@ -3,7 +3,7 @@
 mod date;
 mod expression;
 
-use crate::base::limits::Limits;
+use crate::base::limits::{Limits, MAX_RULE_DEPTH};
 
 use super::{ElementRef, IdScope, NameValues, parse_interval_ms};
 
@@ -72,9 +72,6 @@ impl NextChange {
     }
 }
 
-/// Rules that are nested more deeply don't pass. This also stops rules that refer to themselves.
-const MAX_DEPTH: u32 = 200;
-
 /// Whether a rule passes (CIB-43 to CIB-66). Notes in `change` when the result will change (CIB-68).
 #[doc(hidden)]
 pub fn rule_passes(rule: ElementRef<'_>, scope: IdScope<'_>, input: &RuleInput<'_>, change: &mut NextChange) -> bool {
@@ -112,7 +109,7 @@ impl Evaluation<'_> {
             },
             None => rule,
         };
-        if rule.id().is_none() || depth > MAX_DEPTH {
+        if rule.id().is_none() || depth > MAX_RULE_DEPTH {
             return false;
         }
         let is_or = match rule.attr("boolean-op") {

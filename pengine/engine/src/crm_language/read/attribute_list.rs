@@ -123,7 +123,7 @@ impl CommandReader<'_> {
                 }
             }
         }
-        if value.is_some_and(|value| value.starts_with(['\u{201c}', '\u{201d}', '\u{201e}', '\u{2018}', '\u{2019}'])) {
+        if value.is_some_and(crate::base::spelling::has_typographic_quotes) {
             self.warn(Problem::TypographicQuotes, word);
         }
         self.warn_about_name(list, name, word);

@@ -77,10 +77,14 @@ fn copy_instance(run: &mut SchedulerState<'_>, clone: ResourceId, last: Resource
     run[clone].children.push(instance);
 }
 
+/// How many instances a clone asks for, if so many nodes are known.
+pub(super) fn wanted_instances(run: &SchedulerState<'_>, clone: ResourceId, known_nodes: usize) -> u32 {
+    number(run, clone, &["clone-max"], u32::try_from(known_nodes).unwrap_or(u32::MAX).max(1))
+}
+
 fn read_numbers(run: &mut SchedulerState<'_>, clone: ResourceId, content: ElementRef<'_>) {
     let promotable = run[clone].promotable;
-    let known_nodes = u32::try_from(run.cluster.nodes.len()).unwrap_or(u32::MAX).max(1);
-    let wanted = number(run, clone, &["clone-max"], known_nodes);
+    let wanted = wanted_instances(run, clone, run.cluster.nodes.len());
     let max = crate::read::resources::limit_instances(run, clone, wanted, UsedLimits::instances);
     let promoted = |names: &[&str]| if promotable { number(run, clone, names, 1) } else { 0 };
     let config = CloneConfig {

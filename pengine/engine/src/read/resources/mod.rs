@@ -12,6 +12,7 @@ pub mod definition;
 pub mod meta;
 pub mod properties;
 pub mod removed;
+pub mod requests;
 
 use crate::base::limits::{Limits, UsedLimits};
 use crate::cib::{ElementId, ElementRef};

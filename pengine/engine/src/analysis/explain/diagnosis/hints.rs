@@ -11,7 +11,7 @@ use super::Hint;
 
 /// The same as [`about`], for a resource with this name.
 pub(crate) fn hints_about(cib: &Cib, settings: &Settings, name: &str) -> Vec<Hint> {
-    let schedule = crate::schedule(cib, settings);
+    let schedule = crate::schedule::schedule_stored(cib, settings);
     let context = ExplainContext::of(&schedule);
     context.resource(name).map(|resource| about(cib, settings.now, &context, resource)).unwrap_or_default()
 }

@@ -8,7 +8,7 @@ use crate::analysis::simulate::ORIGIN;
 use crate::cib::edit::{Sets, moves};
 use crate::cib::{Cib, ElementId, ElementRef, Score};
 use crate::model::{Cluster, Settings};
-use crate::schedule;
+use crate::schedule::schedule_stored;
 
 /// What has to be done or known before a remedy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -165,7 +165,7 @@ impl Measure {
     #[must_use]
     pub fn carry_out(&self, cib: &Cib, settings: &Settings) -> Cib {
         let mut changed = cib.clone();
-        self.apply(&mut changed, &schedule(cib, settings).run.cluster);
+        self.apply(&mut changed, &schedule_stored(cib, settings).run.cluster);
         changed
     }
 

@@ -221,7 +221,7 @@ pub(crate) fn unfenceable(cib: &crate::cib::Cib, settings: &crate::model::Settin
     if nodes.is_empty() {
         return Vec::new();
     }
-    let schedule = crate::schedule(cib, settings);
+    let schedule = crate::schedule::schedule_stored(cib, settings);
     let context = ExplainContext::of(&schedule);
     let mut waits = context.fencing_waits(nodes.iter().filter_map(|node| context.run.cluster.node_named(node)).collect());
     waits.retain(|wait| matches!(wait, Wait::Fencing { obstacles: Some(_), .. }));

@@ -10,6 +10,7 @@ use super::super::timeline::{Reader, Timeline};
 use super::super::trial::Document;
 use super::Repetition;
 use crate::analysis::explain::{Chain, Observation, observations_about};
+use crate::read::history::matching::base_name;
 use crate::report::document::{PlannedAction, Verb};
 
 /// So many decisions are looked at. Each needs several plans.
@@ -33,6 +34,9 @@ pub struct PastChange {
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(super) recovery: Option<Decision>,
     pub(super) repetition: Option<Repetition>,
+    /// The incident began with its own failed start, so nothing was interrupted.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(super) is_failed_start: bool,
 }
 
 impl Timeline {
@@ -56,6 +60,9 @@ impl Timeline {
         observations.retain(|observation| matches!(observation, Observation::Lever(lever) if lever.explains_change()));
         let repetition = repetition(&decision, earlier.iter());
         let prelude = earlier.into_iter().take_while(|other| other.incident == decision.incident).last();
+        let first = prelude.as_ref().unwrap_or(&decision);
+        let is_failed_start =
+            first.changes().filter(|change| interrupts(change)).all(|change| follows_failed_start(first, change));
         let has = |decision: &Decision, verb| {
             decision.changes().any(
                 |change| matches!(&change.action, PlannedAction::Resource(planned) if planned.action == verb && !planned.blocked),
@@ -75,6 +82,7 @@ impl Timeline {
             observations,
             prelude,
             repetition,
+            is_failed_start,
         })
     }
 }
@@ -88,7 +96,32 @@ pub(in super::super) fn loop_at_end(decisions: &[Decision]) -> Option<Repetition
 fn repetition<'d>(last: &'d Decision, earlier: impl Iterator<Item = &'d Decision>) -> Option<Repetition> {
     let own = essence(last)?;
     let alike = earlier.filter(|other| essence(other).is_some_and(|other| other == own));
-    Repetition::of(std::iter::once(last).chain(alike).map(|decision| decision.time))
+    let alike = Vec::from_iter(std::iter::once(last).chain(alike));
+    let found = Repetition::of(alike.iter().map(|decision| decision.time))?;
+    // A cluster that tries each node once comes to an end. It goes in circles only if the same happens again on the same node.
+    let mut seen = BTreeSet::new();
+    let mut places = alike.iter().take(found.count).flat_map(|decision| places_of_triggers(decision));
+    places.any(|place| !seen.insert(place)).then_some(found)
+}
+
+/// The failed operations and the changed attributes behind a decision, each with its node.
+fn places_of_triggers(decision: &Decision) -> BTreeSet<(&String, &String)> {
+    BTreeSet::from_iter(decision.reasons.iter().filter_map(Reason::cause).filter_map(|cause| match cause {
+        Cause::Failure { operation } => Some((&operation.key, &operation.node)),
+        Cause::Attribute { name, node, .. } => Some((name, node)),
+        _ => None,
+    }))
+}
+
+/// Whether a change only cleans up after a failed start of its resource, which has therefore not been running.
+fn follows_failed_start(decision: &Decision, change: &PlannedChange) -> bool {
+    let mut causes = decision.reasons.iter().filter_map(Reason::cause).chain(&decision.causes);
+    causes.any(|cause| match cause {
+        Cause::Failure { operation } => {
+            operation.key.strip_suffix("_start_0").is_some_and(|resource| base_name(resource) == change.subject())
+        }
+        _ => false,
+    })
 }
 
 /// What would be the same if the cluster repeated a decision. What a person has asked for is no loop.

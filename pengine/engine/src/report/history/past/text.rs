@@ -30,13 +30,13 @@ impl PastChange {
         let is_live = decision
             .changes()
             .all(|change| matches!(&change.action, PlannedAction::Resource(planned) if planned.action == Verb::Migrate));
-        let verb = if is_live { "migrated" } else { "interrupted" };
-        let headline = format!(
-            "{resource} was last {verb} at {} (saved input {}): {}.",
-            clock(decision.time),
-            decision.input,
-            decision.to_line()
-        );
+        let event = match (self.is_failed_start, is_live) {
+            (true, _) => "last failed to start",
+            (false, true) => "was last migrated",
+            (false, false) => "was last interrupted",
+        };
+        let headline =
+            format!("{resource} {event} at {} (saved input {}): {}.", clock(decision.time), decision.input, decision.to_line());
         let mut passages = vec![Passage::new(PassageKind::Sentence, headline)];
         passages.extend(self.repetition.map(|repetition| sequel(repetition.text(clock))));
         let levers = self.observations.iter().flat_map(Observation::passages);
