@@ -91,6 +91,7 @@ const DAEMON: &[&str] = &[
     "other_manager",
     "sbd",
     "preflight",
+    "release",
     "helpers",
     "startup",
     "simulation",

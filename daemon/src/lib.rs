@@ -45,6 +45,7 @@ pub mod node;
 pub mod observability;
 mod other_manager;
 mod preflight;
+mod release;
 #[cfg(test)]
 mod recorded;
 #[cfg(feature = "remote")]

@@ -45,6 +45,7 @@ use crate::observability::{
 };
 use crate::other_manager;
 use crate::preflight;
+use crate::release::{self, RunningInstances};
 use crate::sbd::Sbd;
 use crate::server::{Ending, PacemakerSockets, SbdLink, Server};
 use crate::standalone::StandaloneNode;
@@ -216,6 +217,7 @@ struct Machine {
     /// None once the event loop has it.
     glances: Option<mpsc::Receiver<Glance>>,
     runtime: RuntimeWriter,
+    running: RunningInstances,
     disk: Disk,
     /// None if no inputs are kept, either.
     action_log: Option<ActionLogWriter>,
@@ -249,6 +251,7 @@ impl Machine {
 
 impl EffectHandler for Machine {
     fn keep_instance(&mut self, change: &InstanceChange) {
+        self.running.note_change(change);
         self.runtime.keep(RuntimeChange::Instance(change.clone()));
     }
 
@@ -299,6 +302,7 @@ impl EffectHandler for Machine {
 
     fn save(&mut self, version: Version, xml: String) {
         self.executor.note_configuration(xml.clone());
+        self.running.note_configuration(xml.clone());
         self.disk.save(version, xml);
     }
 
@@ -578,6 +582,11 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     let logging = Logging::start(&options.log).map_err(StartError::io("can't log"))?;
     let clock = Clock::start();
     let kept = open(options)?;
+    let notifier = Notifier::from_environment();
+    let settings = executor_settings(options)?;
+    release::finish_earlier(&settings, &kept.cib, &notifier)
+        .await
+        .map_err(StartError::io("can't finish the stops after this node's fencing"))?;
     let own_node = OwnNode::find(options, &kept)?;
     #[cfg(feature = "remote")]
     let remote_key = {
@@ -585,7 +594,6 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
         crate::remote::key_files(&options.state, kept.is_inherited && has_remotes).await
     };
     let OpenedState { lock, store, archive, file, pacemaker_file, cib, .. } = kept;
-    let settings = executor_settings(options)?;
     let (inbox, receiver) = Inbox::new();
     let inbox = inbox.with_private_parameters(PrivateParameters::of_machine(settings.ocf_roots.clone()));
 
@@ -605,6 +613,7 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     executor.note_configuration(cib.to_xml());
     executor.collect_evidence(name.clone(), own_node.exchange_evidence(&evidence), evidence);
     let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;
+    let running = RunningInstances::new(name.clone(), &started, cib.to_xml());
     node.restore_instances(started);
     let mut watchdog = options.watchdog.as_deref().map(Watchdog::find).transpose()?;
     if let Some(watchdog) = &watchdog {
@@ -619,6 +628,7 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     node.restore_tickets(if is_alone { kept.still_valid(clock.now().epoch_s) } else { store.tickets() });
     let (attributes, kept) = RuntimeFile::open(&agents, "attributes").map_err(StartError::io("can't keep attributes"))?;
     node.restore_attributes(kept);
+    let (releasing, _) = RuntimeFile::open(&agents, release::UNFINISHED).map_err(StartError::io("can't keep runtime files"))?;
     node.restore_successions(&store.successions());
     memo.into_iter().for_each(|memo| node.restore_memo(memo));
     let (glances, glance_receiver) = Glances::new();
@@ -637,7 +647,7 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
         let _ = stop.await;
     }));
     tokio::spawn(IncidentReporter::new(glances, inbox.clone(), incident_alerts, records).run());
-    let runtime = RuntimeWriter::start(instances, tickets, attributes);
+    let runtime = RuntimeWriter::start(instances, tickets, attributes, releasing);
     memory::lock_if_protected();
     let machine = Machine {
         #[cfg(feature = "remote")]
@@ -646,12 +656,12 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
         alerts,
         glances: Some(glance_receiver),
         runtime,
+        running,
         action_log: (options.inputs > 0).then(|| ActionLogWriter::start(archive.folder())),
         disk: Disk::start_with(store, archive, inbox.clone(), pacemaker_file.map(|file| (file, cib.to_xml()))),
         network,
         sbd: pacemaker_sockets.as_ref().map(|sockets| sockets.sbd().clone()),
     };
-    let notifier = Notifier::from_environment();
     notifier.ready();
     info!(version = env!("CARGO_PKG_VERSION"), node = name, socket = %options.server.path.display(), "ready");
     let reloader = Reloader { inbox, file, logging };
@@ -663,7 +673,7 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
 impl Daemon {
     /// Runs until the end. After a normal end it closes everything.
     async fn run(self) -> Result<ExitCode, StartError> {
-        let (ended, EventLoop { node, effect_handler: machine, receiver, reloader, clock, .. }) =
+        let (ended, EventLoop { node, effect_handler: machine, receiver, reloader, clock, notifier, .. }) =
             self.event_loop.run_to_end(self.signals).await;
         // Clients that still wait learn from this that the daemon ends.
         drop(receiver);
@@ -674,6 +684,14 @@ impl Daemon {
         if let Some(sockets) = self.pacemaker_sockets {
             let is_graceful = node.reliability(clock.now()) == Reliability::NothingRuns;
             sockets.close(if is_graceful { Ending::Graceful } else { Ending::Abrupt }).await;
+        }
+        if matches!(banishment, Some(Banishment::Fenced | Banishment::Panic)) {
+            match machine.running.release() {
+                Ok(release) => release.run(&machine.executor, &machine.runtime, &notifier).await,
+                Err(failure) => error!("this node was fenced, but can't stop its resources, so reboot it: {failure}"),
+            }
+            machine.runtime.close().await;
+            return Ok(ExitCode::from(STAY_AWAY));
         }
         let status = |usual| ExitCode::from(if banishment.is_some() { STAY_AWAY } else { usual });
         if ended == Exit::Immediate {

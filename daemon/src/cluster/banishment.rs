@@ -18,7 +18,7 @@ pub(super) enum WatchdogDuty {
 }
 
 impl ClusterNode {
-    /// Ends the daemon at once, because its node was fenced. Its services may have lost their storage, so it stops none.
+    /// Ends the node at once, because it was fenced. The daemon then stops the resources without it (STON-50).
     pub(super) fn react_to_own_fencing(&mut self) {
         self.memo.end();
         self.banishment = Some(Banishment::after_fencing(self.replica.document()));

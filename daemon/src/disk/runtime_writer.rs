@@ -14,6 +14,8 @@ pub(crate) enum RuntimeChange {
     Instance(InstanceChange),
     Tickets(Tickets),
     Attributes(Attributes),
+    /// The name of this node while it stops its resources after its fencing, and none afterwards.
+    Releasing(Option<String>),
 }
 
 /// Writes changes in their order. It has its own thread, because the saves of configurations wait for the disk.
@@ -24,7 +26,7 @@ pub(crate) struct RuntimeWriter {
 }
 
 impl RuntimeWriter {
-    pub(crate) fn start(instances: InstanceStore, tickets: RuntimeFile<Tickets>, attributes: RuntimeFile<Attributes>) -> Self {
+    pub(crate) fn start(instances: InstanceStore, tickets: RuntimeFile<Tickets>, attributes: RuntimeFile<Attributes>, releasing: RuntimeFile<Option<String>>) -> Self {
         let (changes, mut waiting) = mpsc::unbounded_channel();
         let writing = spawn_blocking(move || {
             while let Some(change) = waiting.blocking_recv() {
@@ -32,6 +34,7 @@ impl RuntimeWriter {
                     RuntimeChange::Instance(change) => instances.keep(&change),
                     RuntimeChange::Tickets(value) => tickets.keep(&value),
                     RuntimeChange::Attributes(value) => attributes.keep(&value),
+                    RuntimeChange::Releasing(value) => releasing.keep(&value),
                 }
             }
         });

@@ -240,6 +240,25 @@ impl Executor {
         }
     }
 
+    /// Makes a call whose result the node never gets. It begins when the future is polled.
+    pub(crate) fn run(&self, call: AgentCall) -> impl Future<Output = CallResult> + use<> {
+        let (context, inbox) = (Arc::clone(&self.context), self.inbox.clone());
+        async move {
+            let (_cancel, cancelled) = watch::channel(false);
+            context.handle(&call, cancelled, &inbox).await
+        }
+    }
+
+    /// Cancels all calls, and waits for their end.
+    pub(crate) async fn cancel_all(&self) {
+        for cancel in self.cancels.values() {
+            cancel.send_replace(true);
+        }
+        for cancel in self.cancels.values() {
+            cancel.closed().await;
+        }
+    }
+
     /// Waits for the end of all calls.
     pub async fn close(self) {
         for cancel in self.cancels.values() {

@@ -25,7 +25,7 @@ use super::{Controller, Error, State, Time};
 const MARK: &[u8] = b"pengine controller\n";
 const CHECKSUM_BYTES: usize = 16;
 /// It grows with each release that changes a saved type, so that earlier releases refuse what they would only read in part.
-const FORMAT: u32 = 9;
+const FORMAT: u32 = 10;
 
 impl Controller {
     /// All that the controller knows, with its open jobs and timers. This includes the parameters of resources, so it may have passwords.
@@ -109,7 +109,8 @@ fn present_state(saved: &[u8]) -> Result<Vec<u8>, Error> {
         Some(2) => migrated(state, |state| format_8::to_format_9(format_2::to_format_6(state)?)).ok_or(Error::Damaged),
         Some(6 | 7) => migrated(state, format_8::to_format_9).ok_or(Error::Damaged),
         Some(8) => migrated(&inflated(state)?, format_8::to_format_9).ok_or(Error::Damaged),
-        Some(FORMAT) => inflated(state),
+        // The fields that format 9 lacks have defaults.
+        Some(9 | FORMAT) => inflated(state),
         _ => Err(Error::OtherVersion),
     }
 }

@@ -13,6 +13,7 @@ pub(super) mod permission;
 mod procedure;
 mod race;
 mod record;
+mod release;
 pub(super) mod requests;
 pub(super) mod reset_times;
 pub(super) mod self_reset;
@@ -243,6 +244,8 @@ impl Fencer {
         let setup = fence_setup(context);
         if record.unfences() {
             options.delay_ms = 0;
+        } else if context.is_remote(target) {
+            options.delay_ms = options.delay_ms.max(release::stop_on_remote(context, &setup, target));
         } else if options.delay_ms == 0 && !options.skips_device_delays {
             // Requests wait, too: after a split, DLM asks for fencing on both sides, and often before the scheduler does.
             options.delay_ms = race::delay_ms(context, &setup, target);

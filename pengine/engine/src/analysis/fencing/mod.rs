@@ -6,6 +6,7 @@ mod bans;
 mod device;
 mod levels;
 mod race;
+mod release;
 mod targets;
 mod watchdog;
 
@@ -29,6 +30,7 @@ pub(crate) use levels::Levels;
 #[cfg(feature = "check")]
 pub(crate) use levels::level_devices;
 pub use race::{RACE_DELAY_MS, Race};
+pub use release::{ReleaseStage, stop_timeout_ms};
 pub use targets::{Delay, DeviceUse};
 #[cfg(feature = "check")]
 pub(crate) use targets::{by_node, listed_nodes};
