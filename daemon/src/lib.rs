@@ -45,9 +45,9 @@ pub mod node;
 pub mod observability;
 mod other_manager;
 mod preflight;
-mod release;
 #[cfg(test)]
 mod recorded;
+mod release;
 #[cfg(feature = "remote")]
 #[doc(hidden)]
 pub mod remote;

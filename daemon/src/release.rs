@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use std::io;
 use std::time::Duration;
 
-use pengine::{Cib, CibError};
 use pengine::fencing::ReleaseStage;
+use pengine::{Cib, CibError};
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 use tracing::{error, info, warn};

@@ -120,7 +120,7 @@ fn a_damaged_configuration_starts_nothing_until_its_maintenance_ends() {
     fs::write(newest, &text[..text.len() / 2]).unwrap();
 
     let mut daemon = home.start(&[]);
-    daemon.status_when("maintenance", |status| is_idle(status) && status.maintenance_mode);
+    daemon.status_when("maintenance", |status| is_idle(status) && status.resources.iter().all(|resource| !resource.managed));
     assert!(home.processes_of("batch").is_empty());
     assert!(home.log().contains("is damaged, and an earlier one is used"), "{}", home.log());
     assert!(pengine("status --nagios").contains("CRITICAL") && pengine("status").contains("was damaged"));

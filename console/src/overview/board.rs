@@ -102,6 +102,7 @@ pub struct Service {
     pub places: Vec<(usize, Place)>,
     /// Whether the cluster leaves it alone.
     pub is_unmanaged: bool,
+    /// Whether it is not even monitored.
     pub is_in_maintenance: bool,
     /// What is being done with it, if it is active nowhere.
     pub pending: Option<String>,

@@ -26,7 +26,12 @@ pub(crate) struct RuntimeWriter {
 }
 
 impl RuntimeWriter {
-    pub(crate) fn start(instances: InstanceStore, tickets: RuntimeFile<Tickets>, attributes: RuntimeFile<Attributes>, releasing: RuntimeFile<Option<String>>) -> Self {
+    pub(crate) fn start(
+        instances: InstanceStore,
+        tickets: RuntimeFile<Tickets>,
+        attributes: RuntimeFile<Attributes>,
+        releasing: RuntimeFile<Option<String>>,
+    ) -> Self {
         let (changes, mut waiting) = mpsc::unbounded_channel();
         let writing = spawn_blocking(move || {
             while let Some(change) = waiting.blocking_recv() {

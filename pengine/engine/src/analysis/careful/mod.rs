@@ -186,8 +186,8 @@ impl<'c> Schedule<'c> {
         let cluster = &self.run.cluster;
         let has_primaries = cluster.resources.iter().any(|(_, resource)| resource.promotable);
         let may_keep = || may_keep_primary(self.run.cib, cluster) && !self.all_steps().places_of(Verb::Demote).is_empty();
-        (has_primaries && (may_keep() || !second_primaries::nodes(cluster).is_empty()))
-            || (has_primaries && !last_primaries::awaited(cluster).is_empty())
+        (has_primaries
+            && (may_keep() || !second_primaries::nodes(cluster).is_empty() || !last_primaries::awaited(cluster).is_empty()))
             || self.run.history.has_forgotten_stop
             || failed_probes::has_any(&self.run)
             || held_stops::has_any(&self.run)
