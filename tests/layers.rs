@@ -65,6 +65,7 @@ const CONTROLLER: &[&str] = &[
 /// The layers of `daemon/src`.
 const DAEMON: &[&str] = &[
     "digest",
+    "recorded",
     "term",
     "memory",
     "time_zone",

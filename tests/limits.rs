@@ -269,7 +269,7 @@ fn many_replicas_on_many_nodes_are_planned() {
 #[test]
 fn a_thousand_replicas_without_room_are_planned() {
     let cib = Cib::parse(cluster(&bundle("httpd", "apache", 1000), "", "")).unwrap();
-    let generous = Settings { limits: Limits { replicas: 1000, ..Limits::default() }, ..settings() };
+    let generous = Settings { limits: Limits { replicas: 1000, all_replicas: 1000, ..Limits::default() }, ..settings() };
     let planned = schedule(&cib, &generous);
     // On each node start an address, a container, the connection to it, and the resource inside.
     assert_eq!(starts(&planned), 2 * 4);

@@ -220,7 +220,7 @@ fn through_the_tools() {
         let environment = pengine_tools::Environment { socket: cluster.folder().join("socket"), ..Default::default() };
         pengine_tools::answer(&words(row.tool), &environment).unwrap().status == 0
     };
-    play(Program(Cluster::new(CONFIGURATION), run), true);
+    play(Program(Cluster::new(CONFIGURATION), run), false);
 }
 
 #[test]

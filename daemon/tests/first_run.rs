@@ -132,6 +132,7 @@ fn a_damaged_configuration_starts_nothing_until_its_maintenance_ends() {
     assert!(daemon.terminate().success());
 }
 
+/// The next daemon names the change (NODE-78).
 #[test]
 fn a_change_that_was_never_acknowledged_is_a_problem_until_it_is_dismissed() {
     let home = Home::new(&cib_of(&["web"]));

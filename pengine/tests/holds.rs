@@ -35,6 +35,7 @@ fn add_guard(cluster: &Cluster) {
     cluster.text(&format!("configure location {GUARD} dbs role=Promoted -inf: b"));
 }
 
+/// Also a section or a CIB from a tool (NODE-75).
 #[test]
 fn an_earlier_file_keeps_all_holds_and_records() {
     let cluster = Cluster::running(CONFIGURATION);

@@ -128,7 +128,7 @@ fn a_node_that_returns_moves_nothing_in_a_new_cluster() {
     assert!(!cluster.text("node online bob --dry-run").contains(" move"));
 
     cluster.text("configure rsc_defaults resource-stickiness=0");
-    assert!(cluster.text("node online bob --dry-run").contains(" move"));
+    assert!(cluster.text("node online bob --dry-run").contains(" moves from "));
 }
 
 #[test]

@@ -31,15 +31,16 @@ fn a_spare_instance_does_not_start_where_a_stop_has_failed() {
     assert_eq!(after_failed_stop("disk", clone).base.machines.log, ["stop disk on a"]);
 }
 
-/// The blocked resource pushes the group away. The plan for that has the stops of the members, but its starts wait for ever.
+/// The blocked resource pushes the group away, but may still need it (NODE-82).
 #[test]
-fn a_group_that_a_stuck_transition_has_stopped_starts_again() {
+fn a_group_stays_under_a_resource_whose_stop_has_failed() {
     let world = after_failed_stop(
         "web",
         "primitive address ocf:x:service\nprimitive server ocf:x:service\ngroup site address server\nprimitive web ocf:x:service\n\
          colocation with-site 500: web site\norder after-site Mandatory: site web",
     );
-    assert_eq!(world.nodes_of("server"), ["b"].into(), "{:?}", world.base.machines.log);
+    assert_eq!(world.base.machines.log, ["stop web on a"]);
+    assert_eq!(world.nodes_of("server"), ["a"].into());
 }
 
 /// The primary is demoted before its stop fails, so the group has stopped by then. Without a device, nothing starts it again.

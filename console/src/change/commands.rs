@@ -62,8 +62,12 @@ enum Command {
     Set(String, Option<String>),
     /// One command of the language, whose words need no quotes.
     Define(String),
-    /// A text, and the same with its secrets hidden.
-    Load(String, String),
+    /// A text, the same with its secrets hidden, and whether the command would add a monitor unless it is told not to.
+    Load {
+        text: String,
+        shown: String,
+        is_bare: bool,
+    },
     Delete(Vec<String>),
 }
 
@@ -74,7 +78,7 @@ impl Command {
         match self {
             Self::Set(path, value) => set_value(cib, path, value.as_deref()).is_ok(),
             Self::Define(text) => load(cib, text, &options(LoadMode::Add)).is_ok(),
-            Self::Load(text, _) => {
+            Self::Load { text, .. } => {
                 let live = cib.clone();
                 let is_loaded = load(cib, text, &options(LoadMode::Update)).is_ok();
                 pengine::AgentRecords::keep(&live, cib);
@@ -94,7 +98,10 @@ impl Command {
             Self::Set(path, None) => configure(vec!["unset", path]),
             Self::Define(text) if text.starts_with("property ") => pengine_command(&text.split(' ').collect::<Vec<_>>()),
             Self::Define(text) => configure(text.split(' ').collect()),
-            Self::Load(_, text) => format!("{} <<'END'\n{}\nEND", configure(vec!["load", "update", "-"]), text.trim_end()),
+            Self::Load { shown, is_bare, .. } => {
+                let words = ["load", "update", "-"].into_iter().chain(is_bare.then_some("--bare"));
+                format!("{} <<'END'\n{}\nEND", configure(words.collect()), shown.trim_end())
+            }
             Self::Delete(ids) => configure(["delete"].into_iter().chain(ids.iter().map(String::as_str)).collect()),
         }
     }
@@ -173,10 +180,13 @@ fn elements(before: &EditableCib, after: &EditableCib, secrets: &SecretNames) ->
     let [text, shown] = [None, Some(secrets)]
         .map(|secrets| write_hiding(after, &WriteOptions { ids: Some(&defined), ..WriteOptions::default() }, secrets));
     let line = text.replace(" \\\n\t", " ").trim_end().to_owned();
-    // The command would give a primitive without operations those that its agent advises.
-    let is_short = text == shown && line.split(' ').all(is_plain) && (!line.starts_with("primitive ") || line.contains(" op "));
+    // The short command would give a primitive without a monitor the operations that its agent advises.
+    let is_bare = pengine::crm_language::leaves_unmonitored(before, after);
+    let is_short = text == shown && line.split(' ').all(is_plain) && !is_bare;
     let short = (is_short && removed.is_empty()).then_some(Command::Define(line));
-    let long =
-        [(!defined.is_empty()).then_some(Command::Load(text, shown)), (!removed.is_empty()).then_some(Command::Delete(removed))];
+    let long = [
+        (!defined.is_empty()).then_some(Command::Load { text, shown, is_bare }),
+        (!removed.is_empty()).then_some(Command::Delete(removed)),
+    ];
     (short.into_iter().collect(), long.into_iter().flatten().collect())
 }

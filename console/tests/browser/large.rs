@@ -8,6 +8,7 @@ const HEAD: &str = "primitive fence-rack stonith:fence_ipmilan params ip=192.0.2
 primitive backup ocf:heartbeat:Dummy params practice-fails=start practice-reason=\"The directory /srv/backup is not mounted\"
 location backup-host backup rule -inf: #uname ne node01
 property cluster-name=datacenter
+rsc_defaults resource-stickiness=0
 op_defaults timeout=60s";
 
 /// Nodes from `node01` on, and virtual machines without stickiness. The resource `backup` can't start.

@@ -294,8 +294,8 @@ impl Schedule<'_> {
 
 /// Schedules a document: reads it, places resources, plans actions, and selects those of the transition.
 ///
-/// For a document that is past a [limit](crate::Limits), nothing is planned, and the only [diagnostic](Schedule::diagnostics) is
-/// [`Problem::PastLimit`](crate::Problem::PastLimit).
+/// For a document that is past a [limit](Settings::limits), nothing is planned, and the only [diagnostic](Schedule::diagnostics) is
+/// `Problem::PastLimit`.
 #[must_use]
 pub fn schedule<'c>(cib: &'c Cib, settings: &'c Settings) -> Schedule<'c> {
     match cib.check_limits(settings) {

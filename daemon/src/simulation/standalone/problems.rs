@@ -48,18 +48,23 @@ fn all_is_well_where_all_is_well() {
 
 #[test]
 fn without_a_fence_device_nothing_starts_and_it_is_told() {
-    for switch in [
-        r#"<modify><nvpair id="fencing" value="true"/></modify>"#,
-        r#"<delete><nvpair id="fencing"/></delete>"#,
-        r#"<delete><cluster_property_set id="options"/></delete>"#,
-    ] {
+    let mut world = Alone::new(WEB, "");
+    patch(&mut world, r#"<modify><nvpair id="fencing" value="true"/></modify>"#);
+    world.settle();
+    assert!(world.active().is_empty());
+    let problem = only_problem(&mut world);
+    assert_eq!(problem.kind, ProblemKind::NoFenceDevice);
+    carry_out(&mut world, &problem.remedy);
+    world.settle();
+    assert_eq!((problems(&mut world), world.active()), (vec![], vec!["web"]));
+}
+
+/// A standalone node has nobody to fence (STON-49).
+#[test]
+fn without_the_option_no_fence_device_is_needed() {
+    for switch in [r#"<delete><nvpair id="fencing"/></delete>"#, r#"<delete><cluster_property_set id="options"/></delete>"#] {
         let mut world = Alone::new(WEB, "");
         patch(&mut world, switch);
-        world.settle();
-        assert!(world.active().is_empty());
-        let problem = only_problem(&mut world);
-        assert_eq!(problem.kind, ProblemKind::NoFenceDevice);
-        carry_out(&mut world, &problem.remedy);
         world.settle();
         assert_eq!((problems(&mut world), world.active()), (vec![], vec!["web"]));
     }

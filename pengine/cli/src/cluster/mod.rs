@@ -33,7 +33,7 @@ use self::roll::RollArgs;
 use self::shutdown::{StartArgs, StopArgs};
 use super::live::node_removal;
 use super::live::steering::Steering;
-use super::output::{print_note, print_stdout};
+use super::output::print_stdout;
 use super::socket::SocketArg;
 use super::{CommandError, status};
 use crate::corosync_conf::Section;
@@ -288,14 +288,7 @@ impl ClusterArgs {
             self.install(&files, &[self.folder(None)])?;
         } else {
             check_links(&node, &nodes, member)?;
-            let has_waited = configuration.waits_for_all();
             configuration.add_node(&node);
-            if has_waited && !configuration.waits_for_all() {
-                print_note(
-                    "without two_node, corosync no longer waits for all nodes after a power cut. If the cluster replicates a database, \
-                     add 'wait_for_all: 1' to the quorum section of corosync.conf, and run 'pengine cluster propagate'",
-                );
-            }
             let files = Files { configuration: configuration.to_string(), ..files };
             let mut folders = vec![self.folder(None)];
             folders.extend(self.others(&nodes, &node));

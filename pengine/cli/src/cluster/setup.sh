@@ -52,7 +52,6 @@ corosync_value() { corosync-cmapctl -g "$1" | sed -n 's/.* = //p'; }
 key=$(sed -n 's/^[[:space:]]*keyfile:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)
 echo "corosync-files=$(cat /etc/corosync/corosync.conf "${key:-/etc/corosync/authkey}" | sha256sum)"
 echo "two-node-file=$(sed -n 's/^[[:space:]]*two_node:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)"
-echo "wait-for-all-file=$(sed -n 's/^[[:space:]]*wait_for_all:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)"
 echo "two-node=$(corosync_value runtime.votequorum.two_node)"
 echo "quorum-device=$(corosync_value quorum.device.model)"
 votes=$(corosync-quorumtool -s)

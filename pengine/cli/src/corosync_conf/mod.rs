@@ -198,12 +198,6 @@ impl Section {
         self.section("quorum").and_then(|quorum| quorum.number(name)).is_some_and(|flag| flag != 0)
     }
 
-    /// Whether a cold start has quorum only when all nodes have met. `two_node` makes that the default.
-    pub(crate) fn waits_for_all(&self) -> bool {
-        let own = self.section("quorum").and_then(|quorum| quorum.number("wait_for_all"));
-        own.map_or_else(|| self.has_quorum_flag("two_node"), |flag| flag != 0)
-    }
-
     /// The names and the ids of the nodes.
     pub(crate) fn voters(&self) -> impl Iterator<Item = &str> {
         self.node_sections().flat_map(|node| [name_of(node), node.value("nodeid")]).flatten()
@@ -414,11 +408,10 @@ mod tests {
     #[test]
     fn wait_for_all_outlasts_joins_and_removals() {
         let mut all = Section::new("web", &[node("a"), node("b"), node("c")]);
-        assert!(!all.waits_for_all());
         all.set("quorum", "wait_for_all", "1");
         all.remove_node("c");
         all.add_node(&node("d"));
-        assert!(all.waits_for_all() && !all.has_quorum_flag("two_node"), "{all}");
+        assert!(all.has_quorum_flag("wait_for_all") && !all.has_quorum_flag("two_node"), "{all}");
     }
 
     #[test]

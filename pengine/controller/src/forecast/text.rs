@@ -26,7 +26,7 @@ pub fn forecast_text(forecast: &Forecast) -> String {
     });
     let lines: Vec<String> = summary.collect();
     let mut text = match lines.len() {
-        0 => "Transition Summary:\n  Nothing starts, stops or moves.\n".to_owned(),
+        0 => "Transition Summary:\n  All resources stay as they are.\n".to_owned(),
         _ => format!("Transition Summary:\n  * {}\n", lines.join("\n  * ")),
     };
     text += &details_text(forecast);

@@ -173,7 +173,7 @@ impl ConfigBuilder {
     /// # Errors
     ///
     /// It has something that [`check`](crate::analysis::check::check) calls an error, or a setting that would have no effect.
-    /// It names an unknown node or option, is past a [limit](crate::Limits), or doesn't say who fences.
+    /// It names an unknown node or option, is past a limit, or doesn't say who fences.
     pub fn build(mut self) -> Result<Config, ConfigError> {
         if self.fencing.is_none() {
             return Err(ConfigError::of(

@@ -43,7 +43,7 @@ pub enum MistakeKind {
     Unknown,
     /// An update removes a resource that another one needs, or a node that may still run resources.
     StillNeeded,
-    /// An amount is more than the scheduler can count, or the configuration is past a [limit](crate::Limits).
+    /// An amount is more than the scheduler can count, or the configuration is past a limit.
     TooLarge,
     /// The settings of a resource or a constraint don't fit together, so one of them would have no effect.
     Inconsistent,

@@ -86,7 +86,7 @@ impl Config {
     ///
     /// # Errors
     ///
-    /// The configuration has errors, or is past a [limit](crate::Limits).
+    /// The configuration has errors, or is past a limit.
     pub fn from_cib(cib: &Cib) -> Result<Self, ConfigError> {
         cib.check_limits(&Settings::default())?;
         let config = Self::of(Self::without_state(cib))?;

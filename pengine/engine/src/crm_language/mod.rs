@@ -44,7 +44,7 @@ pub use difference::{difference_hiding, difference_in_settings, have_same_settin
 pub use document::{is_language, parse, put_nodes_online};
 pub use edit::{EditError, element, remove, rename, set_value, value};
 #[doc(hidden)]
-pub use edit::{add_advised_monitors, names_monitor};
+pub use edit::{add_advised_monitors, leaves_unmonitored, names_monitor};
 pub use error::{Choice, ErrorKind, Expected, LanguageError, Problem};
 pub use load::{LoadMode, LoadOptions, load};
 #[doc(hidden)]

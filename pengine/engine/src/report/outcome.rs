@@ -29,7 +29,7 @@ impl Outcome {
         let mut sentences = self.sentences(tense);
         if self.effects.is_empty() {
             let standstill =
-                if tense == Tense::Past { "Nothing was started, stopped or moved." } else { "Nothing starts, stops or moves." };
+                if tense == Tense::Past { "Nothing was started, stopped or moved." } else { "All resources stay as they are." };
             sentences.push(standstill.to_owned());
         }
         sentences.join(" ")

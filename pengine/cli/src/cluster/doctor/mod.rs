@@ -1,6 +1,5 @@
 //! `pengine cluster doctor`: checks on all nodes what no CIB shows.
 
-mod cold_start;
 mod running;
 mod services;
 mod times;
@@ -125,7 +124,6 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     problems.extend(times::problems(&setup, cib, manager));
     problems.extend((!setup.is_active(manager.unit())).then(|| format!("{} doesn't run", manager.unit())));
     problems.extend(boot_problem(&setup, manager));
-    problems.extend(cold_start::problem(&setup, cib));
     problems.extend(setup.unfinished_handover().or_else(|| setup.closed_gate()));
     problems.extend(setup.dlm_problem());
     if manager == Manager::Pengined && setup.is_installed(manager.unit()) {

@@ -14,7 +14,7 @@ use serde_json::{Map, json};
 use super::super::change::{confirm, repeat_if_stale};
 use super::super::{Daemon, OutputFormat};
 use super::EditArgs;
-use super::changes::{loaded, read_commands};
+use super::changes::{Monitors, loaded, read_commands};
 use super::document::{Base, Document};
 use super::log::lines;
 use crate::input::Source;
@@ -45,7 +45,7 @@ impl ApplyArgs {
     fn apply(&self, daemon: &Daemon, text: &str, name: &str) -> Result<(), CommandError> {
         let document = Document::Cluster(daemon);
         let (live, version) = document.read()?;
-        let mut wanted = loaded(&document, &live, (text, name), LoadMode::Replace, true)?;
+        let mut wanted = loaded(&document, &live, (text, name), (LoadMode::Replace, Monitors::Advised), true)?;
         AgentRecords::between(&live, &wanted).stated_in(&wanted).notes().into_iter().for_each(print_note);
         document.keep_records(&live, &mut wanted);
         let overruled = Vec::from_iter(keep_live_settings(&live, &mut wanted)).join(", ");

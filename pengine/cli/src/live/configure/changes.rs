@@ -140,7 +140,8 @@ impl LoadArgs {
             LoadModeArg::Replace => LoadMode::Replace,
             LoadModeArg::Push => LoadMode::Push,
         };
-        load_text(document, &read_commands(&source, mode)?, &source.name(), mode, &self.edit)
+        let monitors = if self.bare { Monitors::AsWritten } else { Monitors::Advised };
+        load_with(document, (&read_commands(&source, mode)?, &source.name()), (mode, monitors), &self.edit)
     }
 }
 
@@ -165,12 +166,19 @@ pub(super) fn read_commands(source: &Source, mode: LoadMode) -> Result<String, C
     Ok(text)
 }
 
+/// What a loaded resource without a monitor gets.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Monitors {
+    Advised,
+    AsWritten,
+}
+
 /// A configuration after a text with this name is loaded into it.
 pub(super) fn loaded(
     document: &Document<'_>,
     before: &EditableCib,
     (text, name): (&str, &str),
-    mode: LoadMode,
+    (mode, monitors): (LoadMode, Monitors),
     warns: bool,
 ) -> Result<EditableCib, CommandError> {
     let catalog = document.agents();
@@ -184,9 +192,12 @@ pub(super) fn loaded(
     if warns {
         language_errors::warn(text, name, &warnings);
     }
-    // A file may be for machines with other agents, and a typed command has its own way to ask for no monitor.
-    if mode != LoadMode::Add && matches!(document, Document::Cluster(_)) {
+    // A file may be for machines with other agents.
+    let is_live = matches!(document, Document::Cluster(_));
+    if is_live && mode != LoadMode::Add {
         keep_first_stickiness(before, &mut cib);
+    }
+    if is_live && monitors == Monitors::Advised {
         let monitored = add_advised_monitors(before, &mut cib, |primitive| advice(primitive, &catalog)).join(", ");
         if warns && !monitored.is_empty() {
             print_note(format!("{name} has no monitor for {monitored}, so the one that the agent advises is used"));
@@ -195,18 +206,22 @@ pub(super) fn loaded(
     Ok(cib)
 }
 
-/// Loads a text into the configuration, and saves that.
-pub(super) fn load_text(
+/// Adds the text of a typed command to the configuration, and saves that.
+pub(super) fn load_command(document: &Document<'_>, text: &str, edit: &EditArgs) -> Result<(), CommandError> {
+    load_with(document, (text, super::COMMAND), (LoadMode::Add, Monitors::AsWritten), edit)
+}
+
+/// Loads a text with this name into the configuration, and saves that.
+fn load_with(
     document: &Document<'_>,
-    text: &str,
-    name: &str,
-    mode: LoadMode,
+    (text, name): (&str, &str),
+    (mode, monitors): (LoadMode, Monitors),
     edit: &EditArgs,
 ) -> Result<(), CommandError> {
     let mut is_first = true;
     repeat_if_stale(|| {
         let (before, version) = document.read()?;
-        let mut cib = loaded(document, &before, (text, name), mode, is_first)?;
+        let mut cib = loaded(document, &before, (text, name), (mode, monitors), is_first)?;
         // A command that is typed names only what it is meant to change.
         let notes = if mode == LoadMode::Add { Vec::new() } else { document.keep_records_and_holds(&before, &mut cib) };
         if std::mem::take(&mut is_first) {

@@ -15,7 +15,7 @@ mod syntax;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
-use pengine::crm_language::{LoadMode, quote_word, rename, set_value};
+use pengine::crm_language::{quote_word, rename, set_value};
 use pengine_control::exit_status;
 
 use super::super::CommandError;
@@ -23,7 +23,7 @@ use super::change::ChangeArgs;
 use super::pair::pairs;
 use super::preview::Refuses;
 use super::{CommonArgs, Daemon};
-use changes::{change, load_text, save};
+use changes::{change, load_command, save};
 use document::Document;
 pub(super) use log::lines;
 use new_resource::NewResource;
@@ -188,6 +188,9 @@ struct LoadArgs {
     mode: LoadModeArg,
     /// The text; `-` is standard input
     file: PathBuf,
+    /// Don't give a resource without a monitor the one that its agent advises
+    #[arg(long)]
+    bare: bool,
     #[command(flatten)]
     edit: EditArgs,
 }
@@ -338,13 +341,13 @@ impl ConfigureArgs {
             ConfigureCommand::AclGroup(args) => ("acl_group", args),
             ConfigureCommand::Xml(args) => ("xml", args),
         };
-        load_text(&document, &command_text(word, &args.words), COMMAND, LoadMode::Add, &args.edit)
+        load_command(&document, &command_text(word, &args.words), &args.edit)
     }
 }
 
 /// Adds what a text defines to the running cluster.
 pub(super) fn add_text(daemon: &Daemon, text: &str, change: ChangeArgs) -> Result<(), CommandError> {
-    load_text(&Document::Cluster(daemon), text, COMMAND, LoadMode::Add, &EditArgs { strict: false, change })
+    load_command(&Document::Cluster(daemon), text, &EditArgs { strict: false, change })
 }
 
 /// A command as a text. The shell has removed the quotation marks, so words may need new ones.
@@ -374,7 +377,7 @@ impl ResourceArgs {
             }
             text += &groups::joining(&cib, group, member);
         }
-        load_text(document, &text, COMMAND, LoadMode::Add, &self.command.edit)
+        load_command(document, &text, &self.command.edit)
     }
 }
 

@@ -3,7 +3,7 @@
 use clap::Args;
 use pengine::cib::edit::{OPTIONS_SET, pairs_named};
 use pengine::cib::{EditableCib, KnownOption};
-use pengine::crm_language::{LoadMode, WriteOptions, quote_word, set_value, value, write};
+use pengine::crm_language::{WriteOptions, quote_word, set_value, value, write};
 use serde_json::json;
 
 use super::super::super::output::print_note;
@@ -11,7 +11,7 @@ use super::super::super::{CommandError, status};
 use super::super::pair::pairs;
 use super::super::{CommonArgs, Daemon, selection};
 use super::document::Document;
-use super::{COMMAND, EditArgs, WordArgs, change, load_text};
+use super::{EditArgs, WordArgs, change, load_command};
 
 const PROPERTY_EXAMPLES: &str = "\
 Examples:
@@ -86,15 +86,9 @@ impl PropertyArgs {
             }
             [name, value] if !name.contains('=') && !value.contains('=') && !name.ends_with(':') => {
                 let text = format!("property {}", quote_word(&format!("{name}={value}")));
-                load_text(&document, &text, COMMAND, LoadMode::Add, &self.command.edit)
+                load_command(&document, &text, &self.command.edit)
             }
-            _ => load_text(
-                &document,
-                &super::command_text("property", &self.command.words),
-                COMMAND,
-                LoadMode::Add,
-                &self.command.edit,
-            ),
+            _ => load_command(&document, &super::command_text("property", &self.command.words), &self.command.edit),
         }
     }
 }

@@ -11,7 +11,7 @@ use super::nearest;
 use crate::base::spelling::suggestion;
 use crate::cib::{EditableCib, ElementId, ElementRef};
 
-pub use operations::{add_advised_monitors, names_monitor};
+pub use operations::{add_advised_monitors, leaves_unmonitored, names_monitor};
 pub use remove::remove;
 pub use rename::rename;
 pub use value::{set_value, value};

@@ -24,15 +24,10 @@ pub fn add_advised_monitors(
     cib: &mut EditableCib,
     advice: impl Fn(ElementRef<'_>) -> Vec<AdvisedOperation>,
 ) -> Vec<String> {
-    let was_monitored: FxHashMap<_, _> = primitives(before).map(|old| (old.id(), names_monitor(old))).collect();
     let (mut additions, mut new) = (Vec::new(), Vec::new());
-    for primitive in primitives(cib).filter(|&primitive| !names_monitor(primitive)) {
-        let was_monitored = was_monitored.get(&primitive.id()).copied();
-        if was_monitored == Some(false) {
-            continue;
-        }
+    for (primitive, is_new) in newly_unmonitored(before, cib) {
         let monitors = Vec::from_iter(advice(primitive).into_iter().filter(|operation| operation.interval.is_some()));
-        if was_monitored.is_none() && !monitors.is_empty() {
+        if is_new && !monitors.is_empty() {
             new.extend(primitive.id().map(str::to_owned));
         }
         additions.extend(monitors.into_iter().map(|monitor| (primitive.element_id(), monitor)));
@@ -46,6 +41,25 @@ pub fn add_advised_monitors(
         }
     }
     new
+}
+
+/// Whether [`add_advised_monitors`] would ask for advice about this change.
+#[must_use]
+pub fn leaves_unmonitored(before: &EditableCib, after: &EditableCib) -> bool {
+    !newly_unmonitored(before, after).is_empty()
+}
+
+/// The primitives without a monitor that have had one or are new, each with whether it is new.
+fn newly_unmonitored<'c>(before: &EditableCib, after: &'c EditableCib) -> Vec<(ElementRef<'c>, bool)> {
+    let was_monitored: FxHashMap<_, _> = primitives(before).map(|old| (old.id(), names_monitor(old))).collect();
+    let mut found = Vec::new();
+    for primitive in primitives(after).filter(|&primitive| !names_monitor(primitive)) {
+        match was_monitored.get(&primitive.id()) {
+            Some(false) => {}
+            known => found.push((primitive, known.is_none())),
+        }
+    }
+    found
 }
 
 fn primitives(cib: &EditableCib) -> impl Iterator<Item = ElementRef<'_>> {
