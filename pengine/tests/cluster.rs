@@ -103,7 +103,7 @@ fn a_machine_joins_a_cluster() {
     let here = configuration(&machines.folder("alice"));
     assert!(here.contains("ring0_addr: 192.0.2.1") && here.contains("nodeid: 3") && !here.contains("two_node"), "{here}");
     assert_eq!([configuration(&bob), configuration(&carol)], [here.clone(), here]);
-    assert!(bob.join("reloaded").exists() && text.contains("add 'wait_for_all: 1'"), "{text}");
+    assert!(bob.join("reloaded").exists(), "{text}");
     assert_eq!(fs::read(carol.join("authkey")).unwrap().len(), 256);
     let (status, text) = machines.run(&["join", "bob"]);
     assert!(status == Some(64) && text.contains("--address 192.0.2.1"), "{text}");

@@ -120,7 +120,7 @@ fn a_silent_ping_target_comes_before_the_removal_of_its_rule() {
 #[test]
 fn one_failed_start_on_each_node_is_neither_a_loop_nor_an_interruption() {
     let cluster = crate::practice::Cluster::running("node a\nnode b\nnode c\nproperty fencing-enabled=false\n");
-    cluster.run("configure primitive broken ocf:heartbeat:Dummy practice-fails=start --wait");
+    cluster.text("configure primitive broken ocf:heartbeat:Dummy practice-fails=start --force");
     cluster.wait_until_idle();
     let text = cluster.text("explain broken");
     assert!(text.contains("stays stopped") && text.contains("broken last failed to start at"), "{text}");

@@ -25,6 +25,7 @@ fn after_power_cut(before: &World, nodes: [&str; 2]) -> World {
     world
 }
 
+/// No replica is promoted meanwhile (NODE-83).
 #[test]
 fn the_replicas_wait_for_the_last_primary_and_say_so() {
     let mut world = after_power_cut(&running("pgsqlms"), ["b", "c"]);

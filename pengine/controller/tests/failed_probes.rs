@@ -42,6 +42,7 @@ fn elsewhere(work: &[String]) -> Vec<&String> {
     work.iter().filter(|work| !work.ends_with(" a")).collect()
 }
 
+/// The healthy copies keep running (NODE-81).
 #[test]
 fn only_the_sick_node_stops_its_copies_and_keeps_their_order() {
     for probes in [Outcome::TimedOut, Outcome::failed("the runtime isn't up yet")] {
