@@ -36,7 +36,8 @@ fn what_belongs_to_the_running_cluster_stays() {
     expect(&cluster, &format!("{line} --check"), 1, "- batch-limit=7");
     expect(&cluster, &format!("{line} --check"), 1, "are ignored: standby");
     assert!(!has_changed(&cluster, &format!("{line} --dry-run")));
-    assert!(has_changed(&cluster, &line) && !has_changed(&cluster, &line));
+    expect(&cluster, &line, 64, "would remove the option batch-limit");
+    assert!(has_changed(&cluster, &format!("{line} --yes")) && !has_changed(&cluster, &line));
     let shown = cluster.text("configure show");
     for kept in ["standby=", "master-db=5", "cli-prefer-web", "is-managed=false", "drbd-fence", "maintenance-mode=true"] {
         assert_eq!(shown.matches(kept).count(), 1, "{kept}: {shown}");

@@ -99,7 +99,9 @@ fn a_primitive_joins_a_group_in_the_same_change() {
     cluster.text("resource create second ocf:test:Slow --group web --wait");
     assert_eq!(cluster.text("configure show web"), "group web first second\n");
 
-    assert!(!cluster.run("configure primitive third ocf:test:Slow --group power").status.success());
+    for (group, problem) in [("power", "is not a group"), ("wbe", "did you mean 'web'")] {
+        crate::verdicts::expect(&cluster, &format!("configure primitive third ocf:test:Slow --group {group}"), 64, problem);
+    }
     assert!(!cluster.text("configure show").contains("third"));
 }
 
@@ -124,6 +126,9 @@ fn a_node_that_returns_moves_nothing_in_a_new_cluster() {
     let resources = "primitive a ocf:test:Slow\nprimitive b ocf:test:Slow\nprimitive c ocf:test:Slow\n";
     // A file that is silent about the stickiness keeps it.
     with_file(&cluster, "load replace --wait", &format!("{THREE_NODES}{resources}"));
+    // It still does after a backup was restored.
+    with_file(&cluster, "load replace", &cluster.text("configure show"));
+    with_file(&cluster, "apply --check", &format!("{THREE_NODES}{resources}"));
     cluster.text("node standby bob --wait");
     assert!(!cluster.text("node online bob --dry-run").contains(" move"));
 

@@ -38,6 +38,18 @@ fn the_rest_of_a_script_or_list_is_neither_read_nor_answered_for() {
 }
 
 #[test]
+fn the_next_line_of_a_script_is_no_password() {
+    let cluster = Cluster::running(LIVE);
+    for wrapper in ["", "timeout 600"] {
+        let text =
+            bash(&cluster, &format!("printf '%s\\n' '{wrapper} $P configure set --ask web.password' 'echo went on' | bash"));
+        assert!(text.starts_with("error: nothing was changed") && text.contains("went on"), "{text}");
+    }
+    bash(&cluster, "printf '\\xef\\xbb\\xbfmeant\\r\\n' | timeout 600 $P configure set --force --ask web.password");
+    assert!(cluster.text("cib query").contains(r#"value="meant""#));
+}
+
+#[test]
 fn a_document_that_is_piped_to_the_command_is_read() {
     let cluster = Cluster::running(LIVE);
     for line in [

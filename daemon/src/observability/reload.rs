@@ -40,7 +40,7 @@ enum ReloadError {
     /// A text is no CIB.
     #[error(transparent)]
     Cib(#[from] CibError),
-    #[error("it was changed in another way since the file was last read, and the file would undo that. {ADVICE}")]
+    #[error("it was changed in another way since the file was last read, and the file might undo that. {ADVICE}")]
     Overtaken,
     #[error("the file would remove {0}. {ADVICE}")]
     Removes(String),

@@ -43,8 +43,37 @@ impl Origin {
         if !is_own {
             return Self::Inherited;
         }
-        let program = fs::read_link(parent.join("exe")).unwrap_or_default();
-        if SHELLS.iter().any(|shell| program.ends_with(shell)) { Self::Pipeline } else { Self::Program }
+        if is_shell(&parent) { Self::Pipeline } else { Self::Program }
+    }
+}
+
+/// `process` is a folder of `/proc`.
+fn is_shell(process: &Path) -> bool {
+    let program = fs::read_link(process.join("exe")).unwrap_or_default();
+    SHELLS.iter().any(|shell| program.ends_with(shell))
+}
+
+/// Whether a shell that has started this command has the same standard input, and may be reading its script or a list from it.
+pub(super) fn is_shared_with_shell() -> io::Result<bool> {
+    let mut input = File::from(io::stdin().as_fd().try_clone_to_owned()?);
+    let metadata = input.metadata()?;
+    // Nobody has read from such a file, so it is no script and no list.
+    if metadata.file_type().is_char_device() || metadata.is_file() && input.stream_position()? == 0 {
+        return Ok(false);
+    }
+    let mut ancestor = parent_id().to_string();
+    // Wrappers such as sudo pass their input on. The search ends at a process with another input, or of another user.
+    loop {
+        let process = Path::new("/proc").join(&ancestor);
+        if !fs::metadata(process.join("fd/0")).is_ok_and(|other| (other.dev(), other.ino()) == (metadata.dev(), metadata.ino())) {
+            return Ok(false);
+        }
+        if is_shell(&process) {
+            return Ok(true);
+        }
+        let status = fs::read_to_string(process.join("status"))?;
+        let Some(parent) = status.lines().find_map(|line| line.strip_prefix("PPid:")) else { return Ok(false) };
+        parent.trim().clone_into(&mut ancestor);
     }
 }
 

@@ -107,7 +107,10 @@ fn execute(args: &SimulateArgs, as_document: bool, socket: &SocketArg, then: The
     }
     // The checks of the structure need the text again. Large documents aren't copied without need.
     let checked_text = if args.strict || args.output.verbose > 0 { text.clone() } else { String::new() };
-    let cib = source.parse(text)?;
+    let mut cib = source.parse(text)?;
+    if matches!(source, Source::RunningCluster { .. }) {
+        pengine::careful::Policy::name_in(&mut cib);
+    }
     // Nobody but a newer version knows the structure of a newer document.
     let has_known_structure = is_xml && !cib.is_too_new();
     if args.strict && has_known_structure {

@@ -418,6 +418,8 @@ impl IssueKind {
     fn urgency(&self) -> (u8, ProblemKind) {
         let group = match self {
             Self::Duplicate(duplicate) => u8::from(!duplicate.is_promoted),
+            // The problems that follow advise to end the maintenance, which would start what the lost change has stopped.
+            Self::DamagedConfiguration => 1,
             Self::FencingCostsQuorum { .. } => 2,
             _ if self.category() <= ProblemKind::NoFenceDevice => 2,
             // A failure comes before the downtime of the resources that depend on it.

@@ -82,7 +82,7 @@ pub fn dissolved_with_live_settings(live: &EditableCib, new: &EditableCib) -> Ve
     dissolved
 }
 
-/// The resources, constraints, fencing levels, alerts and other elements with a name of their own that a new configuration lacks.
+/// The resources, constraints, fencing levels, alerts, options, defaults and other named elements that a new configuration lacks.
 /// Moves and bans don't count, because they only go with their resources.
 #[must_use]
 pub fn removed_elements(live: &EditableCib, new: &EditableCib) -> Vec<String> {
@@ -103,6 +103,12 @@ fn named_elements(cib: &EditableCib) -> Vec<String> {
         } else if is_resource(element.name()) || matches!(section, "resources" | "constraints" | "tags" | "alerts" | "acls") {
             names.extend(element.id().map(str::to_owned));
         }
+    }
+    for (section, kind) in
+        [("crm_config", "the option"), ("rsc_defaults", "the resource default"), ("op_defaults", "the operation default")]
+    {
+        let pairs = cib.section(section).into_iter().flat_map(ElementRef::descendants).filter(|pair| pair.name() == "nvpair");
+        names.extend(pairs.filter_map(|pair| pair.attr("name")).map(|name| format!("{kind} {name}")));
     }
     names
 }

@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal as _};
 
 use pengine_control::exit_status;
 
-use super::super::super::CommandError;
+use super::super::super::{CommandError, standard_input};
 
 /// Asks for a value at the terminal without showing it, or else reads a line of standard input.
 pub(super) fn ask(name: &str) -> Result<String, CommandError> {
@@ -19,8 +19,14 @@ pub(super) fn ask(name: &str) -> Result<String, CommandError> {
             return Err(refused(format!("the two values of {name} differ")));
         }
         value
+    } else if standard_input::is_shared_with_shell().map_err(unreadable)? {
+        return Err(refused(format!(
+            "the next line of standard input may belong to the script around this command, and not be the value of {name}. Give this \
+             command its own input, as in '<FILE' or 'head -n 1 | pengine ...'"
+        )));
     } else {
-        io::stdin().lines().next().transpose().map_err(unreadable)?.unwrap_or_default()
+        let line = io::stdin().lines().next().transpose().map_err(unreadable)?.unwrap_or_default();
+        line.trim_start_matches('\u{feff}').to_owned()
     };
     if value.is_empty() { Err(refused(format!("no value was given for {name}"))) } else { Ok(value) }
 }

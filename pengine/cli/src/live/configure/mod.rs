@@ -375,7 +375,7 @@ impl ResourceArgs {
             if word != "primitive" {
                 return Err(CommandError::new(exit_status::USAGE, "a template can't be a member of a group; leave out --group"));
             }
-            text += &groups::joining(&cib, group, member);
+            text += &groups::joining(&cib, group, member, self.command.edit.change.is_forced())?;
         }
         load_command(document, &text, &self.command.edit)
     }

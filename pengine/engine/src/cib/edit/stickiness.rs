@@ -16,7 +16,11 @@ fn pairs<'c>(cib: &'c EditableCib, section: &str, name: &'c str) -> impl Iterato
 }
 
 fn is_first(pair: ElementRef<'_>) -> bool {
-    pair.id() == Some(PAIR) && pair.attr("value").and_then(|value| value.parse().ok()) == Some(FIRST_STICKINESS)
+    pair.id() == Some(PAIR) && has_first_value(pair)
+}
+
+fn has_first_value(pair: ElementRef<'_>) -> bool {
+    pair.attr("value").and_then(|value| value.parse().ok()) == Some(FIRST_STICKINESS)
 }
 
 /// Whether somebody has chosen a default stickiness.
@@ -35,8 +39,14 @@ pub fn add_first_stickiness(cib: &mut EditableCib) {
 
 /// Keeps that stickiness in a replacement which says nothing about stickiness. Its author may never have seen it.
 pub fn keep_first_stickiness(before: &EditableCib, replacement: &mut EditableCib) {
-    if pairs(before, "rsc_defaults", NAME).any(is_first) {
-        add(replacement);
+    if !pairs(before, "rsc_defaults", NAME).any(is_first) {
+        return;
+    }
+    // A text has no ids for pairs, so a backup of this cluster would turn that stickiness into a chosen one.
+    let stated = Vec::from_iter(pairs(replacement, "rsc_defaults", NAME).map(|pair| (pair.element_id(), has_first_value(pair))));
+    match stated[..] {
+        [(pair, true)] => replacement.tree_mut().set(pair, "id", PAIR),
+        _ => add(replacement),
     }
 }
 
