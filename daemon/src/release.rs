@@ -8,7 +8,8 @@ use std::io;
 use std::time::Duration;
 
 use pengine::fencing::ReleaseStage;
-use pengine::{Cib, CibError};
+use pengine::wanted::ConfigurationView;
+use pengine::{Cib, CibError, Settings};
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 use tracing::{error, info, warn};
@@ -72,22 +73,23 @@ impl RunningInstances {
 pub(crate) struct Release {
     node: String,
     stops: Vec<Stop>,
+    configuration: String,
 }
 
 impl Release {
     fn new<'i>(node: &str, instances: impl Iterator<Item = &'i StartedInstance>, cib: &Cib) -> Self {
-        let mut stops = Vec::new();
+        let (view, mut stops) = (ConfigurationView::of(cib, &Settings::default()), Vec::new());
         // The executor tells calls apart by their numbers, and those of the node count upwards.
         for (instance, number) in instances.zip((0..u64::MAX).rev()) {
             let (stage, id) = (ReleaseStage::of(&instance.kind), CallId(number));
             // Connections to remote nodes end with the daemon.
-            if let Some(call) = instance.stop(node, cib).call(id).filter(|call| !call.agent.is_connection()) {
-                let probe = instance.probe(node).call(id).filter(|_| stage != ReleaseStage::Address);
+            if let Some(call) = instance.unplanned_stop(node, cib, &view).call(id).filter(|call| !call.agent.is_connection()) {
+                let probe = instance.unplanned_probe(node, &view).call(id).filter(|_| stage != ReleaseStage::Address);
                 stops.push(Stop { stage, probe, call });
             }
         }
         stops.sort_by_key(|stop| stop.stage);
-        Self { node: node.to_owned(), stops }
+        Self { node: node.to_owned(), stops, configuration: cib.to_xml() }
     }
 
     /// Carries the stops out. If the daemon is killed meanwhile, the next one finishes them.
@@ -106,6 +108,9 @@ impl Release {
     }
 
     async fn stop_all(self, executor: &Executor, stopped: impl Fn(&str)) {
+        if let Err(failure) = executor.let_tools_use(&self.configuration) {
+            warn!("agents that ask about the configuration will get no answer: {failure}");
+        }
         let (mut storage, others): (Vec<Stop>, Vec<Stop>) =
             self.stops.into_iter().partition(|stop| stop.stage == ReleaseStage::Storage);
         let mut left = stop_together(executor, others, &stopped).await;

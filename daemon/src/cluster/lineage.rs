@@ -152,6 +152,19 @@ pub(super) struct Claim {
     /// The names of the nodes that its partition has fenced, if that has quorum. Version 0.1.1 sends none, and doesn't rank by it.
     #[serde(default)]
     pub(super) fenced: Option<BTreeSet<String>>,
+    /// Version 0.1.3 sends none, and doesn't rank by it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) integrity: Option<Integrity>,
+}
+
+/// Whether a node may have lost a change with its newest saved configuration (NODE-77).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Integrity {
+    Whole,
+    /// Among this many whole nodes, one must have each change that was acknowledged.
+    Damaged {
+        witnesses: usize,
+    },
 }
 
 #[derive(Clone, Copy)]
@@ -218,6 +231,10 @@ pub(super) fn winner<'j>(joins: &'j BTreeMap<NodeId, Join>, claim_of: impl Fn(No
         candidates.retain(|&node| !one.supersedes(node) && !two.supersedes(node));
     }
 
+    if let Some(damaged) = damaged_without_witnesses(&candidates) {
+        return Some(damaged);
+    }
+
     // A configuration without a term competes by its epoch.
     let latest = candidates.iter().filter_map(|node| node.term()).max();
     let newest = candidates.iter().filter(|node| node.term().is_none() || node.term() == latest);
@@ -233,6 +250,21 @@ pub(super) fn winner<'j>(joins: &'j BTreeMap<NodeId, Join>, claim_of: impl Fn(No
     }
     let order = |node: &&Candidate<'j>| (node.join.version.epoch, node.claim.lineage.term, rank(node.id, node.join));
     candidates.iter().max_by_key(order).map(|node| node.id)
+}
+
+/// The node that is in maintenance after a damaged configuration, if the others can't tell what it has lost: they have nothing newer,
+/// have not been running, and are too few.
+fn damaged_without_witnesses(candidates: &[Candidate<'_>]) -> Option<NodeId> {
+    if candidates.iter().any(|node| node.claim.integrity.is_none() || node.claim.is_in_charge) {
+        return None;
+    }
+    let whole = candidates.iter().filter(|node| node.claim.integrity == Some(Integrity::Whole)).count();
+    let age = |node: &Candidate<'_>| (node.join.version.epoch, node.term());
+    let is_unrefuted = |node: &&Candidate<'_>| {
+        matches!(node.claim.integrity, Some(Integrity::Damaged { witnesses }) if whole < witnesses)
+            && candidates.iter().all(|other| age(other).0 <= age(node).0 && age(other).1 <= age(node).1)
+    };
+    candidates.iter().filter(is_unrefuted).max_by_key(|node| rank(node.id, node.join)).map(|node| node.id)
 }
 
 #[cfg(test)]

@@ -6,9 +6,10 @@ use pengine::cib::TimeZone;
 use pengine::record::ticket_states;
 use pengine::{Cib, CibError};
 use pengine_control::Version;
+use pengine_controller::verdict::is_after_damage;
 
 use super::capabilities::Capabilities;
-use super::lineage::{Claim, Lineage, digest_of};
+use super::lineage::{Claim, Integrity, Lineage, digest_of};
 use super::{Agreement, Join, LastTerm, Term, TermStart, wire};
 use crate::core::{Authority, Document, Draft, NodeList, SharedChange, SharedState, StateChange, Tickets, version_of};
 
@@ -141,6 +142,12 @@ impl Replica {
             is_in_charge: self.position.is_some() && self.authority(node_list) == Authority::Full,
             has_quorum,
             paired_term: self.paired_term,
+            // Both nodes of a pair save a change before it is acknowledged. Otherwise a majority does, which includes this node.
+            integrity: Some(match node_list.nodes.len() {
+                _ if !is_after_damage(self.document.cib()) => Integrity::Whole,
+                2 => Integrity::Damaged { witnesses: 1 },
+                nodes => Integrity::Damaged { witnesses: nodes / 2 + 1 },
+            }),
             fenced: Some(if has_quorum { self.shared.fencing.away().cloned().collect() } else { BTreeSet::new() }),
             has_resources: self.document.cib().section("resources").is_some_and(|section| section.children().next().is_some()),
         }

@@ -107,6 +107,7 @@ pub(super) fn basic(settings: &ExecutorSettings) -> Environment {
         // Debian's agents call tools as $HA_SBIN_DIR/crm_attribute.
         environment.insert("HA_SBIN_DIR".to_owned(), tools.into());
     }
+    environment.extend(settings.cib_file.get().map(|file| ("CIB_file".to_owned(), file.into())));
     if settings.private {
         environment.insert("HA_VARRUN".to_owned(), settings.state.join("run").into());
         environment.insert("HA_VARLOCK".to_owned(), settings.state.join("lock").into());

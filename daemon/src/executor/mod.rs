@@ -249,6 +249,14 @@ impl Executor {
         }
     }
 
+    /// Lets the tools of all further agents work on a copy of this CIB, because the node answers no more.
+    pub(crate) fn let_tools_use(&self, xml: &str) -> io::Result<()> {
+        let path = folders::of_calls(&self.context.settings).join("last-cib.xml");
+        pengine_host::files::NewFile::with_mode(&path, 0o600)?.write(xml)?;
+        self.context.settings.cib_file.get_or_init(|| path);
+        Ok(())
+    }
+
     /// Cancels all calls, and waits for their end.
     pub(crate) async fn cancel_all(&self) {
         for cancel in self.cancels.values() {

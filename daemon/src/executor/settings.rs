@@ -3,6 +3,7 @@
 use std::ffi::OsString;
 use std::io;
 use std::path::{Path, PathBuf, absolute};
+use std::sync::OnceLock;
 use std::time::Duration;
 
 use pengine_host::agents::{self, AgentFolders};
@@ -43,6 +44,8 @@ pub struct ExecutorSettings {
     pub secrets: PathBuf,
     /// Agents log more than usual.
     pub debug: bool,
+    /// The file that the tools of agents work on, once the node has ended.
+    pub cib_file: OnceLock<PathBuf>,
 }
 
 impl ExecutorSettings {
@@ -69,6 +72,7 @@ impl ExecutorSettings {
             unit_additions: PathBuf::from("/run/systemd/system"),
             secrets: PathBuf::from(pengine_host::agents::SECRETS_FOLDER),
             debug: false,
+            cib_file: OnceLock::new(),
         }
     }
 

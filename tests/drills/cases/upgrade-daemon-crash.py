@@ -37,11 +37,14 @@ def steps(c):
         c.wait("n[12] web start done", "web does not start elsewhere")
         return
 
-    c.forbid("n. (web|mail) (start|stop) begins", "the crash of a daemon disturbs a service")
     for node, service in (("n3", "web"), ("n1", "mail")):
+        c.forbid("n. (web|mail) (start|stop) begins", "the crash of a daemon disturbs a service")
         c.signal(node, "KILL")
         c.watch(2)
         c.start_daemon(node)
-        c.wait(f"{node} {service} probe done", f"the new daemon of {node} does not look for {service}")
+        # Since version 0.1.3, a new daemon continues the monitors of the last one.
+        step = "probe" if c.released_version() in ("0.1.1", "0.1.2") else "monitor"
+        c.wait(f"{node} {service} {step} done", f"the new daemon of {node} does not look for {service}")
         c.wait_online(*c.nodes)
         c.settle()
+        c.mark()

@@ -22,6 +22,7 @@ fn common() -> Side {
         has_resources: true,
         paired_term: None,
         fenced: Some(BTreeSet::new()),
+        integrity: Some(Integrity::Whole),
     };
     Side { version, digest: "common".to_owned(), claim }
 }

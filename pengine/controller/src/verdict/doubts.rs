@@ -17,9 +17,15 @@ pub(crate) fn maintenance_after_damage(cib: &Cib) -> Option<ElementRef<'_>> {
     pairs_named(options, "cluster_property_set", "maintenance-mode").find(|pair| pair.id() == Some(AFTER_DAMAGE))
 }
 
+/// Whether that maintenance lasts.
+#[must_use]
+pub fn is_after_damage(cib: &Cib) -> bool {
+    maintenance_after_damage(cib).and_then(|pair| pair.attr("value")).is_some_and(is_true)
+}
+
 pub(super) fn problems(cib: &Cib) -> Vec<Issue> {
     let mut found = Vec::new();
-    if maintenance_after_damage(cib).and_then(|pair| pair.attr("value")).is_some_and(is_true) {
+    if is_after_damage(cib) {
         found.push(Issue::problem(IssueKind::DamagedConfiguration, Remedy::end_of_cluster_maintenance()));
     }
     for element in cib.section("nodes").into_iter().flat_map(ElementRef::children) {

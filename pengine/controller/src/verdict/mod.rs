@@ -28,7 +28,7 @@ use pengine::wanted::{Hindrance, Shortfall, Wanted};
 use serde::{Deserialize, Serialize};
 
 pub(crate) use doubts::maintenance_after_damage;
-pub use doubts::{AFTER_DAMAGE, UNACKNOWLEDGED};
+pub use doubts::{AFTER_DAMAGE, UNACKNOWLEDGED, is_after_damage};
 pub use evidence::{evidence_for, evidence_for_causes, evidence_on, evidence_on_some};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};

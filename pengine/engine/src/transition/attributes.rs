@@ -284,19 +284,23 @@ fn add_primitive_extras<'r>(run: &'r SchedulerState<'_>, id: ResourceId, values:
 }
 
 fn add_clone_extras<'r>(run: &'r SchedulerState<'_>, id: ResourceId, values: &mut Attributes<'r>) {
-    let resource = &run[id];
-    let Some(config) = resource.clone_config() else { return };
-    let flag = |set: bool| if set { "true" } else { "false" };
-    values.set(Name::meta("globally_unique"), flag(resource.unique));
-    values.set(Name::meta("notify"), flag(resource.notify));
+    for (name, value) in clone_meta(&run[id]) {
+        values.set(Name::meta(name), value);
+    }
+}
+
+/// The meta-attributes by which an agent knows its clone. There are none for another resource.
+pub(crate) fn clone_meta(resource: &crate::model::Resource) -> Vec<(&'static str, smol_str::SmolStr)> {
+    let Some(config) = resource.clone_config() else { return Vec::new() };
+    let flag = |set: bool| smol_str::SmolStr::new_static(if set { "true" } else { "false" });
+    let mut values = vec![("globally_unique", flag(resource.unique)), ("notify", flag(resource.notify))];
     let mut numbers = vec![("clone_max", config.max), ("clone_node_max", config.node_max)];
     if resource.promotable {
         numbers.extend([("promoted_max", config.promoted_max), ("promoted_node_max", config.promoted_node_max)]);
         numbers.extend([("master_max", config.promoted_max), ("master_node_max", config.promoted_node_max)]);
     }
-    for (name, number) in numbers {
-        values.set(Name::meta(name), digits(number));
-    }
+    values.extend(numbers.into_iter().map(|(name, number)| (name, digits(number))));
+    values
 }
 
 /// Adds the host of a guest node (GRAPH-55).

@@ -2,6 +2,7 @@
 
 mod action;
 mod attributes;
+pub(crate) use attributes::clone_meta;
 mod chunks;
 mod dot;
 mod element;

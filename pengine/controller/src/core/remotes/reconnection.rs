@@ -60,7 +60,8 @@ pub(super) fn resumed_operations(context: &Context, node: &str, is_reconnection:
         let operation = &begun.operation;
         let mut entries = context.document.history(node, &operation.resource).into_iter().flat_map(Entry::all_in);
         let is_pending = entries.any(|entry| entry.is_pending() && entry.operation() == operation.action);
-        let is_recent = context.now.epoch_s.saturating_sub(begun.at) <= i64::from(operation.timeout_ms / 1000) + RESUMABLE_S;
+        let is_recent =
+            context.now.epoch_s.saturating_sub(begun.at) <= i64::from(longest_time_ms(operation) / 1000) + RESUMABLE_S;
         if !is_pending || !is_recent {
             continue;
         }

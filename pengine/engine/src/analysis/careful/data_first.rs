@@ -1,4 +1,4 @@
-//! Starts a service only where the file system with its data is mounted, if no constraint says so.
+//! Starts a service only where the file system with its data is mounted, if no constraint says so (NODE-84).
 //!
 //! Elsewhere it would find an empty directory, and a database would begin anew in it. That happens when resources are added one by one,
 //! before their group or constraints.
@@ -7,8 +7,9 @@ use std::collections::BTreeSet;
 
 use super::Verb;
 use crate::analysis::record::Entry;
-use crate::cib::{Cib, DataUse, is_instance, untied_data_uses};
-use crate::model::{BanReason, Cluster, Places, Resource};
+use crate::cib::edit::MoveKind;
+use crate::cib::{Cib, DataUse, Score, is_instance, untied_data_uses};
+use crate::model::{BanReason, Cluster, NodeId, Places, Resource, ResourceId};
 use crate::schedule::Schedule;
 
 impl Schedule<'_> {
@@ -37,7 +38,11 @@ impl Schedule<'_> {
         let revised = revised?;
         // The path may be a coincidence. A service that has run without a tie must not stay down because of a guess.
         let count = bans.len();
-        bans.retain(|service, _| !revised.is_stranded(service, &uses) || !has_run(self.run.cib, &self.run.cluster, service));
+        let cluster = &self.run.cluster;
+        bans.retain(|service, _| {
+            let has_run = || revised.is_stranded(service, &uses) && has_run(self.run.cib, cluster, service);
+            !is_kept_apart(cluster, service, &uses) && !has_run()
+        });
         if bans.len() == count {
             return Some(revised);
         }
@@ -82,6 +87,33 @@ impl Schedule<'_> {
         };
         instances(cluster, service).all(|leaf| leaf.assigned.is_none()) && !mounters.any(is_coming)
     }
+}
+
+/// Whether location constraints ban a service from each node that its file systems may use. Then it can't be meant to use them.
+fn is_kept_apart(cluster: &Cluster, service: &str, uses: &[DataUse<'_>]) -> bool {
+    let mut homes = BTreeSet::new();
+    for id in uses.iter().filter(|data| data.service == service).flat_map(|data| &data.file_systems) {
+        let banned = banned_nodes(cluster, id);
+        homes.extend(cluster.nodes.iter().map(|(node, _)| node).filter(|node| !banned.contains(node)));
+    }
+    !homes.is_empty() && homes.is_subset(&banned_nodes(cluster, service))
+}
+
+/// The nodes that lasting constraints ban a primitive from. Moves and the bans of precautions pass.
+fn banned_nodes(cluster: &Cluster, id: &str) -> BTreeSet<NodeId> {
+    let leaves = cluster.resources.iter().filter(|(_, leaf)| leaf.is_primitive() && leaf.xml_id == id);
+    let parts: BTreeSet<ResourceId> = leaves.flat_map(|(leaf, _)| cluster.ancestry(leaf)).collect();
+    let mut banned = BTreeSet::new();
+    for (_, location) in cluster.locations.iter().filter(|(_, location)| parts.contains(&location.resource)) {
+        if location.role.is_none()
+            && location.precaution.is_none()
+            && !location.is_health
+            && MoveKind::of_id(&location.id).is_none()
+        {
+            banned.extend(location.nodes.iter().filter(|(_, score)| *score == Score::NEVER).map(|&(node, _)| node));
+        }
+    }
+    banned
 }
 
 fn instances<'c>(cluster: &'c Cluster, id: &'c str) -> impl Iterator<Item = &'c Resource> {

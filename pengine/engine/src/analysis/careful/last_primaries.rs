@@ -33,9 +33,11 @@ pub(super) fn awaited(cluster: &Cluster) -> Places {
         if has_primary || nodes_with(format!("{COLD_START}{name}")).next().is_none() {
             continue;
         }
-        // The model has a remote node as online as soon as its connection is planned.
+        // The model has a node as online as soon as its corosync has joined, and a remote node as soon as its connection is planned.
         let has_joined = |node: NodeId| {
-            cluster[node].online && cluster[node].connection.is_none_or(|connection| cluster.is_active(connection))
+            cluster[node].is_online_clean()
+                && !cluster[node].pending
+                && cluster[node].connection.is_none_or(|connection| cluster.is_active(connection))
         };
         for (_, node) in nodes_with(format!("{name}{LAST_PRIMARY}")).filter(|&(node, _)| !has_joined(node)) {
             found.entry(name.to_owned()).or_default().insert(node.name.clone());

@@ -53,11 +53,20 @@ impl FenceSetup {
         self.race(one, other)
     }
 
-    /// `None` if the caller has no device that could hit the target while it is being hit itself.
+    /// `None` if the caller has no device that could hit the target while it is being hit itself. Only the first such level counts,
+    /// because the race is over before a later one is tried. Without levels, any device may be the one that knows the target.
     fn shot(&self, target: &str, caller: &str) -> Option<Shot<'_>> {
+        let levels = self.levels.of(target);
+        if levels.is_empty() {
+            return self.shot_by(&self.ways(target).concat(), target, caller);
+        }
+        levels.iter().find_map(|level| self.shot_by(level, target, caller))
+    }
+
+    fn shot_by(&self, way: &[String], target: &str, caller: &str) -> Option<Shot<'_>> {
         let mut shot: Option<Shot<'_>> = None;
-        for id in self.ways(target).into_iter().flatten().filter(|id| !self.is_watchdog(id)) {
-            let Some(used) = self.as_called_by(&id, caller, target).filter(can_hit_both) else { continue };
+        for id in way.iter().filter(|id| !self.is_watchdog(id)) {
+            let Some(used) = self.as_called_by(id, caller, target).filter(can_hit_both) else { continue };
             let shot = shot.get_or_insert(Shot { device: used.device, delay_ms: 0, is_random: false, is_certain: false });
             // Fence agents have a delay of their own.
             let of_agent = parse_interval_ms(used.device.parameter("delay")).map_or(0, u64::from);

@@ -32,6 +32,10 @@ pub struct PrimitiveView {
     pub is_told_to_stop: bool,
     /// How many instances are in maintenance, and so are not monitored.
     pub instances_in_maintenance: usize,
+    /// The cluster neither starts nor stops one of its instances.
+    pub is_unmanaged: bool,
+    /// The meta-attributes by which its agent knows its clone, such as `clone_max`.
+    pub clone_meta: BTreeMap<&'static str, String>,
     /// Its parameters, on the nodes where it is active.
     pub parameters: BTreeSet<(String, String)>,
     /// The tickets that it needs.
@@ -72,6 +76,11 @@ impl ConfigurationView {
             let primitive = view.primitives.entry(run[id].xml_id.clone()).or_default();
             primitive.is_told_to_stop = requested_role(&run, id) == Some(Role::Stopped);
             primitive.instances_in_maintenance += usize::from(run[id].maintenance);
+            primitive.is_unmanaged |= !run[id].managed && !run[id].blocked;
+            if primitive.clone_meta.is_empty() {
+                let meta = run.cluster.ancestry(id).flat_map(|part| crate::transition::clone_meta(&run[part]));
+                primitive.clone_meta.extend(meta.map(|(name, value)| (name, value.to_string())));
+            }
             primitive.parameters.extend(values.iter().map(|(name, value)| (name.to_string(), value.to_string())));
             primitive.tickets.extend(ticket_uses(&run.cluster, id).filter_map(need));
             if let Some(bundle) = run[id].parent.filter(|&parent| matches!(run[parent].kind, Kind::Bundle(_))) {
