@@ -1,7 +1,7 @@
 """Pacemaker's tools can replace a broken fence device together with its constraint while a fencing fails.
 
-Situation: n1 loses power, and its fence device fails. On n2 an administrator adds another device with the usual ban from
-its own target, in one change, as crm and pcs send it.
+Situation: n1 loses power, and its fence device fails. On n2 an administrator adds another device with the usual ban
+from its own target, in one change, as crm and pcs send it.
 Right result: the change is accepted, n1 is fenced, and web starts on n2.
 Rules: NODE-20 (what tools may change before the lost nodes are fenced).
 """

@@ -2,7 +2,8 @@
 
 Situation: batch is stopped. The newest configuration of n1 is damaged while its daemon is down. Later web is stopped,
 all daemons end, and the newest configuration is damaged on all nodes.
-Right result: the first time, n1 gets the configuration of the others. The second time, the cluster starts in maintenance.
+Right result: the first time, n1 gets the configuration of the others. The second time, the cluster starts in
+maintenance.
 Rules: NODE-77 (a damaged configuration), NODE-26 (which of two configurations wins).
 """
 
@@ -30,7 +31,9 @@ def steps(c):
     c.start_daemon("n1")
     c.wait_online(*c.nodes)
     c.settle()
-    c.expect("maintenance" not in c.admin("n1", "configure show"), "one damaged file puts a running cluster into maintenance")
+    c.expect(
+        "maintenance" not in c.admin("n1", "configure show"), "one damaged file puts a running cluster into maintenance"
+    )
 
     c.admin("n1", "resource stop web --wait")
     c.mark()

@@ -27,6 +27,8 @@ def steps(c):
     c.settle()
     options = c.run("n2", "pengine property")
     c.expect("fencing-enabled" not in options and "standalone" not in options, f"the cluster has inherited: {options}")
-    c.expect(c.attempt("n2", "pengine status --nagios").status != 0, "a cluster without a fence device counts as healthy")
+    c.expect(
+        c.attempt("n2", "pengine status --nagios").status != 0, "a cluster without a fence device counts as healthy"
+    )
     c.cut_link("n2")
     c.watch(18)

@@ -33,5 +33,7 @@ def steps(c):
     c.admin("n1", "node fence r1")
     c.wait("r1 storage on", "r1 is not unfenced")
     c.settle()
-    c.expect(c.seen("r1 (?P<part>web stop done|storage off)") == ["web stop done", "storage off"], "web is not stopped first")
+    c.expect(
+        c.seen("r1 (?P<part>web stop done|storage off)") == ["web stop done", "storage off"], "web is not stopped first"
+    )
     c.expect(len(holders(c)) == 1, f"the address is on {holders(c)}")
