@@ -12,8 +12,8 @@ use clap::{CommandFactory, Parser};
 use pengine::history::LogEntry;
 use pengine::{Cib, CibError};
 use pengine_control::{Version, exit_status};
-#[cfg(feature = "corosync")]
 use pengine_host::agents::{AgentCatalog, PrivateParameters};
+#[cfg(feature = "corosync")]
 use tokio::sync::watch;
 use tokio::sync::{mpsc, oneshot};
 use tokio::task::JoinHandle;
