@@ -12,9 +12,9 @@ NEEDS = ["/usr/sbin/crm_attribute"]
 CONFIG = """
 node 1: n1
 node 2: n2
-primitive power stonith:fence_drill params pcmk_host_list="n1 n2 r1" password=hush-1234
+primitive power stonith:fence_drill params pcmk_host_list="n1 n2 r1"
 primitive r1 ocf:pacemaker:remote op monitor interval=5s timeout=15s
-primitive web ocf:drill:Trace op monitor interval=5s
+primitive web ocf:drill:Trace params password=hush-1234 op monitor interval=5s
 role reader read xpath:/cib deny xpath:"//nvpair[@name='password']"
 acl_target viewer reader
 property enable-acl=true
