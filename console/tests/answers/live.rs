@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use pengine::cib::ConfiguredResource;
+use pengine::fencing::watchdog_timeout_ms;
 use pengine::outcome::Situation;
 use pengine::{Cib, Settings};
 use pengine_control::{Client, Reply, Request};
@@ -95,6 +97,10 @@ impl Live {
     pub fn start(subject: &Subject) -> Result<Self, LeftOut> {
         if subject.nodes().is_empty() || subject.services().is_empty() {
             return Err("it has no nodes or no resources");
+        }
+        let has_device = subject.elements("primitive").any(|at| ConfiguredResource::of(at).is_fence_device());
+        if subject.nodes().len() == 2 && !has_device && watchdog_timeout_ms(&subject.cib, 0).is_some() {
+            return Err("its watchdogs work only with a quorum device, which neither a CIB nor a practice cluster has");
         }
         let program = Program::new();
         let folder = program.0.path();

@@ -83,7 +83,15 @@ fn of_fixtures_and_questions() {
 
 #[test]
 fn of_recorded_questions() {
-    judge_all(Subject::in_folder(&needs::recorded_with("PENGINE_QUESTIONS", "cases/questions", ".")).step_by(sample::step()));
+    judge_all(Subject::in_folder(&needs::recorded_with("PENGINE_QUESTIONS", "cases/questions", ".")));
+}
+
+#[test]
+fn of_a_cluster_with_watchdogs() {
+    let text = "node a\nnode b\nnode c\nprimitive web ocf:heartbeat:Dummy op monitor interval=10s\n\
+                property have-watchdog=true stonith-watchdog-timeout=10";
+    let cib = pengine::Cib::parse(pengine::crm_language::parse(text).unwrap().0.to_xml()).unwrap();
+    judge_all((0..6).map(|seed| Subject { name: format!("watchdogs-{seed}"), seed, cib: cib.clone() }));
 }
 
 #[test]

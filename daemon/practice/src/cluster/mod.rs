@@ -86,7 +86,12 @@ impl PracticeCluster {
             has_cluster: true,
         };
         let mut cluster = Self {
-            controller: Controller::with_socket(settings, cib, time(now))?,
+            controller: Controller::with_socket(
+                settings,
+                cib,
+                &Vec::from_iter(members.iter().map(|&(name, _)| name)),
+                time(now),
+            )?,
             local_node: name.to_owned(),
             agents: Agents::default(),
             running: BTreeMap::new(),
@@ -261,12 +266,14 @@ impl PracticeCluster {
         let is_done = outcome == Outcome::Done;
         // The job is closed if its node was fenced meanwhile.
         let _ = self.controller.finish(time(now), job.id(), outcome);
-        if let Work::Fence { node, .. } = job.work()
+        let work = job.work();
+        let node = work.node();
+        if (matches!(work, Work::Fence { .. }) || job.is_watchdog_reset())
             && is_done
             && (self.online.contains(node) || self.is_remote(node) && !self.damage.nodes.contains(node))
         {
             self.switch_off(node);
-            self.returning.insert((now.monotonic_ms + BOOT_MS, node.clone()));
+            self.returning.insert((now.monotonic_ms + BOOT_MS, node.to_owned()));
             self.report_members(now);
         }
     }

@@ -8,7 +8,10 @@ use pengine_control::Event as ClusterEvent;
 use serde::{Deserialize, Serialize};
 
 use super::{Clock, Controller, Error, Input, Notice, State, Time};
-use crate::core::{ActionLogger, Address, Answer, Ask, Call, Checks, Core, CoreInput, RequestId, Settings, Terms};
+use crate::core::{
+    ActionLogger, Address, Answer, Ask, Call, Checks, Core, CoreInput, CorosyncState, Document, RequestId, ResumeState, Settings,
+    Terms,
+};
 use crate::rejection::Rejection;
 
 /// Something for the clients of a socket.
@@ -56,9 +59,17 @@ impl Clients {
 impl Controller {
     /// A controller that answers as the daemon of one node. Like the daemon, it accepts any document. The caller must take the
     /// inputs of its transitions from the core, and the entries of its action log.
-    pub fn with_socket(settings: Settings, cib: &Cib, now: Time) -> Result<Self, CibError> {
+    pub fn with_socket(settings: Settings, cib: &Cib, nodes: &[&str], now: Time) -> Result<Self, CibError> {
         let logger = ActionLogger::new(settings.node.clone());
-        let mut controller = Self::with_core(Core::new(settings, cib, Clock::starting_at(now).now())?, now);
+        let (document, begin) = (Document::new(cib)?, Clock::starting_at(now).now());
+        let watchdogs = super::for_scenarios::simulated_watchdogs(&document, nodes, begin.epoch_s);
+        let has_watchdogs = !watchdogs.is_empty();
+        let mut core = Core::resume(settings, document, ResumeState { watchdogs, ..ResumeState::default() }, begin);
+        // As in scenarios, two nodes have corosync's `two_node`, which rules watchdogs out.
+        if has_watchdogs {
+            core.set_corosync(CorosyncState { has_exclusive_quorum: nodes.len() != 2, ..CorosyncState::default() });
+        }
+        let mut controller = Self::with_core(core, now);
         controller.state.clients.keep_messages();
         controller.state.clients.logger = Some(logger);
         Ok(controller)

@@ -15,7 +15,7 @@ use super::judge::Judge;
 use super::names::Names;
 use super::step::{End, NodeCondition, Quorum};
 use crate::controller::{Controller, Error, Event, Job, JobId, Message, Notice, Outcome, Time};
-use crate::core::{WATCHDOG_AGENT, base_name, split_fencing_key};
+use crate::core::{base_name, split_fencing_key};
 use crate::simulated_agents::{self, Agents, Place, place_of};
 
 /// How often the time goes on for one line at most.
@@ -314,7 +314,7 @@ impl Cluster {
         if matches!(work, Work::Start { .. }) && self.names.remotes.contains_key(&place.0) {
             self.restore_attributes(&[place.0.as_str()].into());
         }
-        if job.kind() == WATCHDOG_AGENT && job.action() == "reboot" && matches!(work, Work::Other { .. }) {
+        if job.is_watchdog_reset() {
             self.switch_off([work.node()]);
         }
     }

@@ -31,7 +31,7 @@ pub fn controller(layout: &Layout, settings: &[Setting], now: Time) -> Controlle
     let run_id = "00000000-0000-0000-0000-000000000000".to_owned();
     // The controller is on no node, so it survives the loss of each.
     let settings = Settings { node: String::new(), node_id: String::new(), node_limit: 0, run_id, has_cluster: true };
-    Controller::with_socket(settings, &Cib::parse(cib.to_xml()).unwrap(), now).unwrap()
+    Controller::with_socket(settings, &Cib::parse(cib.to_xml()).unwrap(), &[], now).unwrap()
 }
 
 fn ask(world: &mut World, request: Request) -> Reply {
