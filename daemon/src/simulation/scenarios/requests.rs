@@ -43,7 +43,7 @@ fn a_migrated_guest_is_not_restarted_when_its_new_node_loses_its_history() {
     let refresh = |world: &mut World| {
         let (resource, node) = ("vm".to_owned(), Some(name(3)));
         let plan = world.ask_extended(1, ExtendedRequest::TryRefresh { resource: resource.clone(), node: node.clone() });
-        assert!(matches!(&plan, Reply::Plan { text } if text.contains("Nothing starts")), "{plan:?}");
+        assert!(matches!(&plan, Reply::Plan { text } if text.contains("All resources stay as they are")), "{plan:?}");
         world.ask_extended(1, ExtendedRequest::Refresh { resource, node });
     };
     for erase in [refresh, |world: &mut World| world.crash_daemon(3)] {
