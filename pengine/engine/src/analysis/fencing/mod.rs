@@ -53,7 +53,8 @@ pub struct FenceSetup {
     has_watchdogs: bool,
     has_watchdog_timeout: bool,
     ignores_quorum: bool,
-    has_priority_winner: bool,
+    /// The `priority-fencing-delay` of the nodes that it favours in milliseconds, by their names in lower case.
+    priority_delays: BTreeMap<String, u64>,
     /// What the coordinator has recorded, by the names of nodes in lower case.
     watchdog_obstacles: BTreeMap<String, WatchdogObstacle>,
 }
@@ -112,7 +113,7 @@ impl FenceSetup {
             is_enabled: options.fencing_enabled,
             has_watchdogs: options.have_watchdog,
             has_watchdog_timeout: watchdog::timeout_ms(options).is_some(),
-            has_priority_winner: race::has_priority_winner(&run.cluster),
+            priority_delays: race::priority_delays(&run.cluster),
             ignores_quorum: options.no_quorum_policy == NoQuorumPolicy::Ignore,
         }
     }

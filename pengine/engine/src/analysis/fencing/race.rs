@@ -1,5 +1,7 @@
 //! Whether two nodes that lose contact would fence each other at the same moment, and which of them waits instead (STON-48).
 
+use std::collections::BTreeMap;
+
 use super::{DeviceUse, FenceSetup};
 use crate::analysis::fence_devices::{CALLER_DEVICE, FenceDevice};
 use crate::cib::parse_interval_ms;
@@ -35,7 +37,7 @@ impl FenceSetup {
     /// The race of two cluster nodes if both keep quorum. The order of the two makes no difference to the winner.
     #[must_use]
     pub fn race<'s>(&'s self, one: &'s str, other: &'s str) -> Option<Race<'s>> {
-        if !self.is_enabled || self.has_priority_winner {
+        if !self.is_enabled || !self.priority_delays.is_empty() {
             return None;
         }
         let (first, second) = (self.shot(one, other)?, self.shot(other, one)?);
@@ -47,7 +49,13 @@ impl FenceSetup {
         Some(Race { winner, devices: [first.device, second.device], is_certain: first.is_certain && second.is_certain })
     }
 
-    /// The same for a cluster that has exactly two nodes.
+    /// How long `priority-fencing-delay` makes the other side of a split wait before it fences this node, in milliseconds.
+    #[must_use]
+    pub fn priority_delay_ms(&self, target: &str) -> Option<u64> {
+        self.priority_delays.get(&target.to_ascii_lowercase()).copied()
+    }
+
+    /// The race in a cluster that has exactly two nodes.
     pub(crate) fn race_of_pair(&self) -> Option<Race<'_>> {
         let [one, other] = &self.members[..] else { return None };
         self.race(one, other)
@@ -84,8 +92,13 @@ fn can_hit_both(used: &DeviceUse<'_>) -> bool {
     !used.device.agent.ends_with("scsi") && !used.device.agent.ends_with("mpath")
 }
 
-/// Whether `priority-fencing-delay` now makes one side wait (STATE-68). With equal priorities it delays nobody.
-pub(super) fn has_priority_winner(cluster: &Cluster) -> bool {
-    let priorities = || cluster.nodes.iter().filter(|(_, node)| node.kind == NodeKind::Member).map(|(_, node)| node.priority);
-    cluster.options.priority_fencing_delay_ms > 0 && priorities().min() != priorities().max()
+/// The nodes that `priority-fencing-delay` now favours, each with that delay (STATE-68). With equal priorities it favours nobody.
+pub(super) fn priority_delays(cluster: &Cluster) -> BTreeMap<String, u64> {
+    let members = || cluster.nodes.iter().map(|(_, node)| node).filter(|node| node.kind == NodeKind::Member);
+    let (lowest, highest) = (members().map(|node| node.priority).min(), members().map(|node| node.priority).max());
+    let delay_ms = u64::from(cluster.options.priority_fencing_delay_ms);
+    if delay_ms == 0 || lowest == highest {
+        return BTreeMap::new();
+    }
+    members().filter(|node| Some(node.priority) == highest).map(|node| (node.name.to_ascii_lowercase(), delay_ms)).collect()
 }
