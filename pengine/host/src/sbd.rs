@@ -2,8 +2,8 @@
 
 /// The options that take a value, as sbd(8) lists them.
 const WITH_VALUE: &str = "dnwSp12345CIstFr";
-/// For how many seconds sbd tolerates a silent watcher by default: its loop takes one, and I/O may take three.
-const USUAL_PATIENCE_S: u64 = 4;
+const USUAL_LOOP_S: u64 = 1;
+const USUAL_IO_TIMEOUT_S: u64 = 3;
 
 /// The words of `SBD_OPTS`.
 #[derive(Debug, Clone, Default)]
@@ -35,17 +35,28 @@ impl<'t> Options<'t> {
         self.seconds('1')
     }
 
-    /// By how many seconds they delay the reset of a node whose daemon has stopped answering.
+    /// By how many seconds they delay the reset of a node whose daemon has stopped answering, if sbd has no disks.
     #[must_use]
     pub fn delay_s(&self) -> u64 {
-        let loop_s = self.seconds('3').unwrap_or(1);
-        let io_s = self.seconds('I').unwrap_or(loop_s.saturating_mul(3));
-        loop_s.saturating_add(io_s).saturating_sub(USUAL_PATIENCE_S)
+        delay_s(self.seconds('3'), self.io_timeout_s())
+    }
+
+    /// How many seconds sbd waits for a disk.
+    #[must_use]
+    pub fn io_timeout_s(&self) -> u64 {
+        self.seconds('I').unwrap_or(USUAL_IO_TIMEOUT_S)
     }
 
     fn seconds(&self, wanted: char) -> Option<u64> {
         self.0.iter().rev().find(|(letter, _)| *letter == wanted)?.1.parse().ok()
     }
+}
+
+/// By how many seconds these times delay a reset: sbd tolerates a silent watcher for one loop and one I/O timeout. With disks, it takes
+/// the loop from their header.
+#[must_use]
+pub fn delay_s(loop_s: Option<u64>, io_timeout_s: u64) -> u64 {
+    loop_s.unwrap_or(USUAL_LOOP_S).saturating_add(io_timeout_s).saturating_sub(USUAL_LOOP_S + USUAL_IO_TIMEOUT_S)
 }
 
 /// A timeout such as `watchdog` or `msgwait` in the output of `sbd dump`, in seconds.
@@ -65,7 +76,7 @@ mod tests {
             assert_eq!(Options::parse(text).watchdog_s(), Some(60), "{text}");
         }
         assert_eq!(Options::parse("-v -d /dev/a -d/dev/b -w /dev/watchdog1").disks().collect::<Vec<_>>(), ["/dev/a", "/dev/b"]);
-        assert_eq!(["", "-I 1", "-I 20", "-3 2", "-I", "-é"].map(|text| Options::parse(text).delay_s()), [0, 0, 17, 4, 0, 0]);
+        assert_eq!(["", "-I 1", "-I 20", "-3 2", "-I", "-é"].map(|text| Options::parse(text).delay_s()), [0, 0, 17, 1, 0, 0]);
     }
 
     #[test]

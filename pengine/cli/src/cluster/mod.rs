@@ -17,6 +17,7 @@ mod roll;
 mod setup;
 mod shutdown;
 mod tar_entry;
+mod units;
 
 use std::path::{Path, PathBuf};
 
@@ -300,12 +301,18 @@ impl ClusterArgs {
             }
         }
         // With another directory, this may not be the machine's real configuration.
-        if self.directory == Path::new(DIRECTORY)
-            && let Some(key) = RemoteKey::of(Machine { address: Some(member) }, self.dry_run)?
-        {
-            key.install(Member { name: &name, machine: Machine { address: None } })?;
+        let mut to_start = Vec::new();
+        if self.directory == Path::new(DIRECTORY) {
+            let (from, joining) = (Machine { address: Some(member) }, Member { name: &name, machine: Machine { address: None } });
+            if let Some(key) = RemoteKey::of(from, self.dry_run)? {
+                key.install(joining)?;
+            }
+            if !self.dry_run {
+                to_start = units::take_over(from, joining)?;
+            }
         }
-        print_line("Next: restart corosync, and start pengined, on this machine")
+        to_start.push("pengined");
+        print_line(&format!("Next: restart corosync, and start {}, on this machine", to_start.join(" and ")))
     }
 
     fn remove(&self, name: &str, socket: &SocketArg) -> Result<(), CommandError> {

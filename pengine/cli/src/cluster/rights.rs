@@ -13,7 +13,7 @@ pub(super) fn require_root(machine: Machine<'_>, is_root: bool) -> Result<(), Co
         None => "this command needs root's rights; run it as root".to_owned(),
         Some(address) => {
             format!(
-                "ssh doesn't log in to {address} as root, or as a user who may use sudo without a password; check 'User' in the configuration of ssh"
+                "ssh doesn't log in to {address} as root, or as a user who may use sudo without a password; check 'User' in the configuration of ssh, and that sudo has no 'requiretty' for that user"
             )
         }
     };

@@ -91,6 +91,11 @@ impl Setup {
         self.text("sbd-disks").split(';').filter(|disk| !disk.trim().is_empty()).count()
     }
 
+    /// Whether `corosync.conf` counts on the vote of a quorum device.
+    pub(super) fn has_quorum_device(&self) -> bool {
+        !self.text("quorum-device-file").is_empty()
+    }
+
     /// Why `pengined` must not manage this machine as a remote node (REMOTE-40).
     pub(super) fn remote_obstacle(&self) -> Option<&'static str> {
         let sbd = "sbd runs, and pengined doesn't support it on remote nodes. Disable it, and use a fence device";

@@ -4,7 +4,7 @@ exec 2>/dev/null
 
 echo "user-id=$(id -u)"
 
-for unit in pengined pacemaker corosync sbd pengine-remoted pacemaker_remote; do
+for unit in pengined pacemaker corosync corosync-qdevice sbd pengine-remoted pacemaker_remote; do
   # Beside our tools, the unit of Pacemaker is only a stand-in.
   case $unit:$(readlink /usr/sbin/pacemakerd) in pacemaker:*pengined) continue ;; esac
   case $unit:$(readlink /usr/sbin/pacemaker-remoted) in pacemaker_remote:*pengine-remoted) continue ;; esac
@@ -54,7 +54,9 @@ echo "corosync-files=$(cat /etc/corosync/corosync.conf "${key:-/etc/corosync/aut
 echo "two-node-file=$(sed -n 's/^[[:space:]]*two_node:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)"
 echo "two-node=$(corosync_value runtime.votequorum.two_node)"
 echo "quorum-device=$(corosync_value quorum.device.model)"
+echo "quorum-device-file=$(sed -n 's/^[[:space:]]*model:[[:space:]]*//p' /etc/corosync/corosync.conf | grep -x net)"
 votes=$(corosync-quorumtool -s)
+echo "$votes" | sed -n 's/^ *0  *\([0-9][0-9]*\)  *Qdevice.*/votes-of-device=\1/p'
 echo "$votes" | sed -n 's/^Total votes: *\([0-9]*\).*/votes-total=\1/p; s/^Quorum: *\([0-9]*\).*/votes-needed=\1/p'
 echo "$votes" | sed -n 's/^ *[0-9][0-9]*  *\([0-9][0-9]*\) .*(local).*/votes-own=\1/p'
 echo "members=$(corosync-cmapctl runtime.members | sed -n 's/^runtime[.]members[.]\([0-9]*\)[.]status .* joined$/\1/p' | sort -n | paste -sd ' ')"
@@ -86,7 +88,7 @@ echo "sbd-options=$(sbd_setting SBD_OPTS)"
 echo "selinux-enforcing=$(cat /sys/fs/selinux/enforce)"
 echo "sbd-pacemaker=$(sbd_setting SBD_PACEMAKER)"
 if [ -n "$disks" ]; then
-  timeout 20 sbd -d "${disks%%;*}" dump </dev/null | sed -n 's/^Timeout (\(watchdog\|msgwait\)) *: /sbd-\1-s=/p'
+  timeout 20 sbd -d "${disks%%;*}" dump </dev/null | sed -n 's/^Timeout (\(watchdog\|msgwait\|loop\)) *: /sbd-\1-s=/p'
 fi
 
 # dlm_controld looks for its helper in its own search path. The helper loads Pacemaker's library only when it is called.

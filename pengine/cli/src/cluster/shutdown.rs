@@ -19,6 +19,7 @@ use super::machine::Member;
 use super::patience::{Patience, incomplete, items};
 use super::print_line;
 use super::setup::Setup;
+use super::units::QUORUM_DEVICE_UNIT;
 
 #[derive(Debug, Args)]
 pub(super) struct StopArgs {
@@ -80,7 +81,11 @@ impl<'a> Machines<'a> {
 
     /// Gives a command to systemd on all machines at once.
     fn systemctl(&self, verb: &str, unit: &str) -> Result<(), CommandError> {
-        let concerned = self.reached.iter().filter(|(_, setup)| unit != "corosync" || !setup.has_option("--standalone"));
+        let concerned = self.reached.iter().filter(|(_, setup)| match unit {
+            "corosync" => !setup.has_option("--standalone"),
+            QUORUM_DEVICE_UNIT => setup.has_quorum_device() && setup.is_installed(unit),
+            _ => true,
+        });
         let command = format!("systemctl {verb} {unit}");
         std::thread::scope(|scope| {
             let calls: Vec<_> = concerned.map(|(member, _)| scope.spawn(|| member.machine.text(&command))).collect();
@@ -152,7 +157,8 @@ impl StopArgs {
 impl StartArgs {
     pub(super) fn run(&self, members: &[Member<'_>], steering: &Steering, is_dry_run: bool) -> Result<(), CommandError> {
         let (machines, patience) = (Machines::find(members)?, Patience(self.timeout));
-        let advice = "The cluster would fence them. To go on without them, run 'systemctl start corosync pengined' on the other nodes. When \
+        let advice = "The cluster would fence them. To go on without them, run 'systemctl start corosync pengined' on the other nodes, and \
+                      start corosync-qdevice if the cluster has a quorum device. When \
                       the missing ones are fenced, or confirmed with 'pengine node confirm-off', run this command again.";
         machines.require_all(machines.runs_here().then(|| steering.status()).transpose()?.as_ref(), advice)?;
         if is_dry_run {
@@ -164,6 +170,13 @@ impl StartArgs {
         print_line(&format!("Starting the cluster on {}", machines.names()))?;
         // A node is not fenced while it runs corosync, however long its daemon takes to join.
         machines.systemctl("start", "corosync")?;
+        // With all nodes there, the cluster has quorum without the device.
+        if let Err(error) = machines.systemctl("start", QUORUM_DEVICE_UNIT) {
+            print_warning(format_args!(
+                "the quorum device is missing, so the loss of one node may cost the quorum: {}",
+                error.message
+            ));
+        }
         machines.systemctl("start", "pengined")?;
         let rest = patience.wait(|| {
             let status = steering.status()?;

@@ -156,6 +156,8 @@ impl Restore {
             machine.run("tar --extract --file - --directory / && sync && systemctl daemon-reload", settings)?;
         }
         Manager::Pengined.import(machine, configuration.as_bytes())?;
+        let cib = pengine::Cib::parse(configuration).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+        super::units::enable_after_restore(Member { name, machine }, &cib)?;
         print_line(&format!("Restored the configuration and the settings of {name}"))
     }
 }

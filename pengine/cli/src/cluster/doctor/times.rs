@@ -4,14 +4,18 @@ use pengine::cib::{NextChange, Options, RuleInput, parse_bool, parse_interval_ms
 use pengine::fencing::FenceSetup;
 use pengine::{Cib, Settings, Snapshot};
 use pengine_controller::core::SbdTimes;
+use pengine_host::sbd;
 
 use super::super::super::real_now;
 use super::super::handover::Manager;
 use super::super::setup::Setup;
+use super::super::units::QUORUM_DEVICE_UNIT;
 
 pub(super) fn problems(setup: &Setup, cib: &Cib, manager: Manager) -> Vec<String> {
     let mut problems = Vec::from_iter(of_consensus(setup, cib));
     problems.extend(of_two_node(setup, cib));
+    problems.extend(of_quorum_device(setup));
+    problems.extend(of_missing_sbd(setup, cib));
     let has_own_watchdog = manager == Manager::Pengined && setup.has_option("--watchdog");
     if has_own_watchdog || manager == Manager::Pengined && setup.is_active("sbd") && setup.sbd_disks() == 0 {
         let fencing = FenceSetup::read(cib, &Settings { now: real_now(), ..Settings::default() });
@@ -79,6 +83,31 @@ fn of_two_node(setup: &Setup, cib: &Cib) -> Option<String> {
     })
 }
 
+fn of_quorum_device(setup: &Setup) -> Option<String> {
+    if !setup.has_quorum_device() || !setup.is_active("corosync") {
+        return None;
+    }
+    let (cause, remedy) = if !setup.is_active(QUORUM_DEVICE_UNIT) {
+        ("corosync-qdevice isn't running", "Run 'systemctl enable --now corosync-qdevice'")
+    } else if setup.number("votes-of-device") == Some(0) {
+        ("the quorum device gives no vote", "'corosync-qdevice-tool -s' shows whether it reaches its server")
+    } else if setup.is_enabled("corosync") && !setup.is_enabled(QUORUM_DEVICE_UNIT) {
+        return Some("corosync-qdevice doesn't start at boot. Run 'systemctl enable corosync-qdevice'".to_owned());
+    } else {
+        return None;
+    };
+    Some(format!("{cause}, so the loss of one node may cost the quorum and stop all resources. {remedy}"))
+}
+
+fn of_missing_sbd(setup: &Setup, cib: &Cib) -> Option<String> {
+    let is_missing = setup.is_active("corosync") && !setup.is_active("sbd") && !setup.is_enabled("sbd");
+    let (device, _) = is_missing.then(|| sbd_timeouts(cib))?.into_iter().next()?;
+    Some(format!(
+        "sbd isn't running, so {device} can't fence this node. Run 'systemctl enable sbd', and restart corosync, which moves the \
+         node's resources"
+    ))
+}
+
 fn of_watchdog(setup: &Setup) -> Vec<String> {
     let mut problems = Vec::new();
     let Some(watchdog_s) = setup.number("watchdog-s") else {
@@ -106,7 +135,7 @@ fn of_sbd(setup: &Setup, cib: &Cib) -> Vec<String> {
         problems.push("the header of sbd's first disk can't be read".to_owned());
         return problems;
     };
-    let delay_s = pengine_host::sbd::Options::parse(setup.text("sbd-options")).delay_s();
+    let delay_s = sbd::delay_s(setup.number("sbd-loop-s"), sbd::Options::parse(setup.text("sbd-options")).io_timeout_s());
     problems.extend(SbdTimes { watchdog_s, message_wait_s: wait_s, delay_s }.short_message_wait().map(|short| short.to_string()));
     let short = sbd_timeouts(cib).into_iter().filter(|&(_, timeout_ms)| timeout_ms <= wait_s * 1000);
     problems.extend(
@@ -199,6 +228,21 @@ mod tests {
         );
     }
 
+    /// STON-52: `fence_sbd` needs a running sbd. A quorum device must run, vote, and start at boot.
+    #[test]
+    fn sbd_and_the_quorum_device_must_run() {
+        assert_finds(
+            "corosync-active=active, corosync-enabled=enabled, sbd-active=active, quorum-device-file=net, votes-of-device=1, \
+             corosync-qdevice-active=active, corosync-qdevice-enabled=enabled",
+            &[
+                ("sbd-active=inactive", "disks can't fence this node"),
+                ("corosync-qdevice-active=inactive", "corosync-qdevice isn't running"),
+                ("votes-of-device=0", "gives no vote"),
+                ("corosync-qdevice-enabled=disabled", "doesn't start at boot"),
+            ],
+        );
+    }
+
     /// STON-14: an sbd that doesn't ask about its node needs three disks, and fencing must outlast `msgwait`.
     #[test]
     fn sbd_must_survive_a_lost_disk_and_fence_in_time() {
@@ -208,6 +252,7 @@ mod tests {
                 ("sbd-pacemaker=no", "losing one disk"),
                 ("sbd-msgwait-s=20", "before a fenced node has reset"),
                 ("sbd-options=-I 20", "may need 45 s"),
+                ("sbd-loop-s=18", "may need 45 s"),
                 ("sbd-msgwait-s=60", "fencing by disks times out"),
             ],
         );

@@ -31,7 +31,11 @@ impl Visit {
     /// Notes what has to be true again at the end.
     pub(super) fn begin(target: &Target, rest: &Rest, leniency: &Leniency) -> Result<Self, CommandError> {
         let setup = Setup::of(target.machine())?;
-        let units = if target.is_remote { Vec::from_iter(setup.remote_unit()) } else { vec!["corosync", "pengined"] };
+        let units = if target.is_remote {
+            Vec::from_iter(setup.remote_unit())
+        } else {
+            vec!["corosync", super::super::units::QUORUM_DEVICE_UNIT, "pengined"]
+        };
         Ok(Self {
             node: target.name.clone(),
             keeps_standby: target.is_in_standby(&rest.cib),
