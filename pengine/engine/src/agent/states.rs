@@ -14,7 +14,7 @@ pub(crate) fn is_state_attribute(agent: &str, resource: &str, name: &str) -> boo
         "galera" => matches!(own, Some("last-committed" | "no-grastate" | "bootstrap" | "safe-to-bootstrap")),
         "mysql" | "mariadb" => name == "readable",
         "ag" => matches!(own, Some("sequence-number")),
-        "db2" => name.starts_with("db2hadr_"),
+        "db2" => name.starts_with("db2hadr_") || name.starts_with("db2hadr-"),
         "rabbitmq-cluster" => name.starts_with("rmq-node-attr-"),
         _ => false,
     }
@@ -30,6 +30,7 @@ pub(crate) fn is_kept_by_agent(agent: &str, resource: &str, name: &str) -> bool 
 #[cfg(feature = "check")]
 pub(crate) fn is_setting_of_agent(agent: &str, name: &str) -> bool {
     matches!(agent, "mysql" | "mariadb") && name.ends_with("_mysql_master_IP")
+        || agent == "redis" && name.ends_with("-tunnel-port")
 }
 
 /// The state attributes of one node.

@@ -9,6 +9,7 @@ use crate::agent::{is_kept_by_agent, is_setting_of_agent};
 use crate::analysis::check::is_option;
 use crate::analysis::data_guards::{differing_guards, guards, remove_guards, restore_guards};
 use crate::analysis::live_settings::{node_named, nodes};
+use crate::analysis::measured_utilization::keep_measured_utilization;
 use crate::cib::edit::{OPTIONS_SET, Sets, pairs_named};
 use crate::cib::{ConfiguredResource, EditableCib, ElementRef};
 use crate::read::history::matching::base_name;
@@ -52,6 +53,7 @@ impl AgentRecords {
             restore(new, record, live_pairs.get(record).copied());
         }
         restore_guards(live, new, &records.guards);
+        keep_measured_utilization(live, new);
         records
     }
 

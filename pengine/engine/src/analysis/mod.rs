@@ -21,6 +21,8 @@ pub mod interruption;
 pub mod left_alone;
 pub mod live_settings;
 pub mod masking;
+#[cfg(feature = "check")]
+mod measured_utilization;
 pub(crate) mod membership;
 pub mod outcome;
 mod outdated_parameters;
