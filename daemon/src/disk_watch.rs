@@ -9,6 +9,8 @@ use crate::core::{Answer, Core, Now};
 pub(crate) const DISK_PATIENCE_MS: u64 = 10_000;
 /// How long an agent or the cluster itself waits for a disk, in milliseconds. It is far below the timeouts of operations.
 pub(crate) const SHORT_DISK_PATIENCE_MS: u64 = 2_000;
+/// How long a person waits for a disk that is slow, but doesn't hang, in milliseconds. It first has to finish the write before.
+const LONG_DISK_PATIENCE_MS: u64 = 2 * DISK_PATIENCE_MS;
 /// How often a node looks at a slow disk, in milliseconds.
 const LOOK_MS: u64 = 1_000;
 
@@ -31,7 +33,7 @@ pub(crate) fn note_open_write(answer: &mut Answer) {
 
 /// How long the change that a core is saving may wait for a disk, in milliseconds.
 pub(crate) fn save_patience_ms(core: &Core) -> u64 {
-    if core.is_save_urgent() { SHORT_DISK_PATIENCE_MS } else { DISK_PATIENCE_MS }
+    if core.is_save_urgent() { SHORT_DISK_PATIENCE_MS } else { LONG_DISK_PATIENCE_MS }
 }
 
 /// What is wrong with a disk that has not answered.

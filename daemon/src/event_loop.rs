@@ -180,10 +180,16 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
                 1.. = running.parts.receiver.inputs.recv_many(&mut waiting, BATCH) => waiting.drain(..).for_each(|input| running.handle_input(input)),
                 Some((remote, event)) = async { channels.as_mut()?.recv().await } => running.handle_channel_event(&remote, event),
                 Some(exit) = async { exits.as_mut()?.recv().await } => running.parts.node.note_exit(running.parts.clock.now(), exit),
-                Some(glance) = async { glances.as_mut()?.recv().await } => glance(&running.parts.node, running.parts.clock.now()),
+                Some(glance) = async { glances.as_mut()?.recv().await } => running.handle_glance(glance),
                 () = until(due) => {}
             }
             running.handle_timers();
+            // A node that is never idle must still answer its health checks, or it would lose its clients.
+            if let Some(glances) = &mut glances {
+                for _ in 0..glances.len() {
+                    glances.try_recv().into_iter().for_each(|glance| running.handle_glance(glance));
+                }
+            }
             if let Some(ended) = running.ended {
                 running.stop_watchdog();
                 return (ended, running.parts);
@@ -260,6 +266,13 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
             self.handle(NodeEvent::Tick);
         }
         self.next_fitness = self.parts.effect_handler.note_fitness(self.parts.node.fitness_for_sbd(self.parts.clock.now()));
+    }
+
+    fn handle_glance(&mut self, glance: Glance) {
+        // A node that ends has given up its lease.
+        if self.ended.is_none() {
+            glance(&mut self.parts.node, self.parts.clock.now());
+        }
     }
 
     fn handle_signal(&mut self, signal: Signal) {

@@ -3,6 +3,7 @@
 pub use crate::former_paths::inbox::*;
 
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use pengine_control::{Event as ClusterEvent, Refusal, Reply, Request};
 use pengine_host::agents::PrivateParameters;
@@ -10,6 +11,11 @@ use tokio::sync::{broadcast, mpsc, oneshot};
 
 use crate::core::RequestSource;
 use crate::node::NodeEvent;
+use crate::shared_reads::{Question, SharedReads};
+use crate::tool_waits::ToolWaits;
+
+/// The longest pause between two answers to the same question.
+const LONGEST_PAUSE: Duration = Duration::from_millis(200);
 
 /// How many inputs may wait. After that senders wait, too.
 const MAX_INPUTS: usize = 256;
@@ -34,6 +40,8 @@ pub struct Inbox {
     inputs: mpsc::Sender<Input>,
     events: broadcast::Sender<ClusterEvent>,
     private: Arc<PrivateParameters>,
+    reads: Arc<SharedReads>,
+    tool_waits: Arc<ToolWaits>,
 }
 
 impl Inbox {
@@ -47,7 +55,8 @@ impl Inbox {
     pub(crate) fn with_backlog(most_events: usize) -> (Self, InboxReceiver) {
         let (inputs, waiting) = mpsc::channel(MAX_INPUTS);
         let (events, _) = broadcast::channel(most_events);
-        (Self { inputs, events: events.clone(), private: Arc::default() }, InboxReceiver { inputs: waiting, events })
+        let (private, reads, tool_waits) = Default::default();
+        (Self { inputs, events: events.clone(), private, reads, tool_waits }, InboxReceiver { inputs: waiting, events })
     }
 
     /// The same inbox for a node whose agents mark these parameters as private.
@@ -60,7 +69,12 @@ impl Inbox {
         Arc::clone(&self.private)
     }
 
-    /// Sends an event. It is dropped if the event loop has refusal.
+    /// How long the tools of agents have waited for the node.
+    pub(crate) fn tool_waits(&self) -> &ToolWaits {
+        &self.tool_waits
+    }
+
+    /// Sends an event. It is dropped if the event loop has ended.
     pub async fn send(&self, event: NodeEvent) {
         let _ = self.inputs.send(Input::Event(event)).await;
     }
@@ -77,7 +91,33 @@ impl Inbox {
 
     /// Like [`Self::request`], for somebody else.
     pub async fn request_as(&self, source: RequestSource, request: Request) -> Reply {
-        self.wait(|answer| Input::UserRequest(source, request, answer)).await
+        if !SharedReads::may_share(&request) {
+            return self.wait(|answer| Input::UserRequest(source, request, answer)).await;
+        }
+        let (question, (waiter, reply)) = ((source, request), oneshot::channel());
+        if self.reads.join(&question, waiter) {
+            // The others need their answers even if this client disconnects.
+            tokio::spawn(self.clone().answer_all(question));
+        }
+        reply.await.unwrap_or(Reply::Refused(Refusal::ShuttingDown))
+    }
+
+    /// Asks the node for as long as clients wait for the answer to a question.
+    async fn answer_all(self, question: Question) {
+        loop {
+            let (waiters, began, (source, request)) = (self.reads.take(&question), Instant::now(), question.clone());
+            let reply = self.wait(|answer| Input::UserRequest(source, request, answer)).await;
+            let goes_on = self.reads.goes_on(&question);
+            for waiter in waiters {
+                // The client may have disconnected.
+                let _ = waiter.send(reply.clone());
+            }
+            if !goes_on {
+                return;
+            }
+            // This leaves the node most of its time, however many clients ask.
+            tokio::time::sleep(LONGEST_PAUSE.min(3 * began.elapsed())).await;
+        }
     }
 
     async fn wait(&self, input: impl FnOnce(oneshot::Sender<Reply>) -> Input) -> Reply {
@@ -117,6 +157,29 @@ mod tests {
         let Some(Input::Request(Request::Metrics, answer)) = receiver.inputs.recv().await else { unreachable!() };
         answer.send(Reply::Following).unwrap();
         assert_eq!(requester.await.unwrap(), Reply::Following);
+    }
+
+    /// EXEC-38: clients that ask the same at once share an answer, but never one that is older than their question.
+    #[tokio::test]
+    async fn equal_questions_share_the_next_answer() {
+        let (inbox, mut receiver) = Inbox::new();
+        let ask = || {
+            let inbox = inbox.clone();
+            tokio::spawn(async move { inbox.request_as(RequestSource::default(), Request::Metrics).await })
+        };
+        let reply = |text: &str| Reply::Metrics { text: text.to_owned() };
+        let first = ask();
+        let Some(Input::UserRequest(.., answer)) = receiver.inputs.recv().await else { unreachable!() };
+        let later = [ask(), ask(), ask()];
+        tokio::task::yield_now().await;
+        answer.send(reply("old")).unwrap();
+        let Some(Input::UserRequest(.., answer)) = receiver.inputs.recv().await else { unreachable!() };
+        answer.send(reply("new")).unwrap();
+        assert_eq!(first.await.unwrap(), reply("old"));
+        for client in later {
+            assert_eq!(client.await.unwrap(), reply("new"));
+        }
+        assert!(receiver.inputs.try_recv().is_err());
     }
 
     #[tokio::test]

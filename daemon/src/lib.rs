@@ -43,6 +43,7 @@ pub mod mode;
 pub mod node;
 #[doc(hidden)]
 pub mod observability;
+mod open_files;
 mod other_manager;
 mod preflight;
 #[cfg(test)]
@@ -57,6 +58,7 @@ pub mod remoted;
 mod sbd;
 #[doc(hidden)]
 pub mod server;
+mod shared_reads;
 #[cfg(test)]
 mod simulation;
 #[doc(hidden)]
@@ -66,6 +68,7 @@ pub mod startup;
 #[doc(hidden)]
 pub mod term;
 mod time_zone;
+mod tool_waits;
 #[doc(hidden)]
 pub mod tools;
 mod usage;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use std::{fs, io};
 
 use pengine::cib::{parse_bool, parse_interval_ms};
-use pengine_host::sbd::{Options, timeout_in_header};
+use pengine_host::sbd::{Options, delay_s, timeout_in_header};
 use tokio::process::Command;
 use tokio::time::timeout;
 use tracing::warn;
@@ -37,8 +37,7 @@ pub(crate) enum Sbd {
 pub(crate) struct Disks {
     /// sbd requires the same timeouts in all headers.
     first: String,
-    /// By how much its options delay a reset.
-    delay_s: u64,
+    io_timeout_s: u64,
 }
 
 impl Disks {
@@ -53,7 +52,8 @@ impl Disks {
         let output = timeout(HEADER_TIME, command.output()).await??;
         let dump = String::from_utf8_lossy(&output.stdout);
         let seconds = |name| timeout_in_header(&dump, name).ok_or_else(|| io::Error::other("'sbd dump' shows no header"));
-        Ok(SbdTimes { watchdog_s: seconds("watchdog")?, message_wait_s: seconds("msgwait")?, delay_s: self.delay_s })
+        let delay_s = delay_s(timeout_in_header(&dump, "loop"), self.io_timeout_s);
+        Ok(SbdTimes { watchdog_s: seconds("watchdog")?, message_wait_s: seconds("msgwait")?, delay_s })
     }
 }
 
@@ -80,7 +80,7 @@ impl Sbd {
         let configured = listed.chain(options.disks()).find(|disk| !disk.is_empty()).map(str::to_owned);
         // The file may have been edited since sbd read it.
         if let Some(first) = watched_disk(root, &process, pid)?.or(configured) {
-            return Ok(Some(Self::WithDisks(Disks { first, delay_s: options.delay_s() })));
+            return Ok(Some(Self::WithDisks(Disks { first, io_timeout_s: options.io_timeout_s() })));
         }
         let asks = setting("SBD_PACEMAKER").and_then(parse_bool) != Some(false);
         let Some(watchdog) = open_watchdog(&process)?.filter(|_| asks) else { return Ok(Some(Self::Useless)) };
@@ -159,7 +159,7 @@ mod tests {
     }
 
     fn disk(first: &str) -> Option<Sbd> {
-        Some(Sbd::WithDisks(Disks { first: first.to_owned(), delay_s: 0 }))
+        Some(Sbd::WithDisks(Disks { first: first.to_owned(), io_timeout_s: 3 }))
     }
 
     /// STON-14: the timeout may have a unit or be an option, and other options delay the reset.

@@ -281,9 +281,9 @@ impl Node for StandaloneNode {
         Some(self.logger.get_or_insert_with(|| ActionLogger::new(self.settings.node.clone())))
     }
 
-    fn serves(&self, service: &Service, now: Now) -> Result<(), Unavailable> {
+    fn serves(&mut self, service: &Service, now: Now) -> Result<(), Unavailable> {
         let host = self.controller.hosts().next().filter(|_| self.banishment.is_none()).ok_or(Unavailable::Unsure)?;
-        host.own().serves(service, self.controller.core().document(), now)
+        host.own().serves(service, self.controller.core().document(), now).map(drop)
     }
 
     fn coordinating_core(&self) -> Option<&Core> {

@@ -39,10 +39,11 @@ use crate::membership::{self, InputSource, Standalone};
 use crate::membership::{Corosync, CorosyncError};
 use crate::memory;
 use crate::mode::{COROSYNC, Mode, ModeError};
-use crate::node::{Glance, Glances, MemoEntry, Node, Reliability};
+use crate::node::{Glance, Glances, MemoEntry, Node, Reliability, SbdDisks};
 use crate::observability::{
     IncidentRecords, IncidentReporter, Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError,
 };
+use crate::open_files;
 use crate::other_manager;
 use crate::preflight;
 use crate::release::{self, RunningInstances};
@@ -562,8 +563,13 @@ fn pacemaker_sockets(
 
 /// Tells the node what sbd does for it. The others rely on sbd from the moment that the node joins, so sbd must ask first (IPC-22).
 async fn rely_on_sbd(node: &mut impl Node, link: &SbdLink, has_own_watchdog: bool) -> Result<(), StartError> {
-    match Sbd::find().map_err(StartError::io("can't examine sbd"))? {
-        Some(Sbd::WithDisks(disks)) => node.note_sbd_disks(disks.times().await),
+    let sbd = Sbd::find().map_err(StartError::io("can't examine sbd"))?;
+    node.note_sbd_disks(match &sbd {
+        Some(Sbd::WithDisks(disks)) => SbdDisks::Watched(disks.times().await),
+        _ => SbdDisks::None,
+    });
+    match sbd {
+        Some(Sbd::WithDisks(_)) => {}
         Some(_) if has_own_watchdog => {}
         Some(Sbd::Diskless { watchdog_ms }) => {
             tokio::time::timeout(SBD_TIME, link.first_question()).await.map_err(|_| StartError::SilentSbd)?;
@@ -580,6 +586,7 @@ async fn rely_on_sbd(node: &mut impl Node, link: &SbdLink, has_own_watchdog: boo
 async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<PathBuf>) -> Result<Daemon, StartError> {
     let signals = Signals::listen().map_err(StartError::io("can't listen to signals"))?;
     let logging = Logging::start(&options.log).map_err(StartError::io("can't log"))?;
+    open_files::raise();
     let clock = Clock::start();
     let kept = open(options)?;
     let notifier = Notifier::from_environment();

@@ -21,6 +21,7 @@ impl ClusterNode {
     /// Ends the node at once, because it was fenced. The daemon then stops the resources without it (STON-50).
     pub(super) fn react_to_own_fencing(&mut self) {
         self.memo.end();
+        self.give_up_lease();
         self.banishment = Some(Banishment::after_fencing(self.replica.document()));
         self.warn("this node was fenced, but is still running: restart the machine to let it join again".to_owned());
         self.effects.push(NodeEffect::Abort);
@@ -179,7 +180,7 @@ mod tests {
     #[test]
     fn a_node_with_sbd_disks_needs_no_watchdog() {
         let mut node = node(r#"<nvpair id="wait" name="stonith-watchdog-timeout" value="10s"/>"#, false);
-        node.note_sbd_disks(None);
+        node.note_sbd_disks(crate::node::SbdDisks::Watched(None));
         assert!(!handle(&mut node, view(true)));
     }
 

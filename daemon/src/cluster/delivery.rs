@@ -21,6 +21,7 @@ impl ClusterNode {
     }
 
     fn handle_batch(&mut self, from: NodeId, batch: Envelope) {
+        self.note_leases(from, &batch.leases, batch.term.is_some() && batch.term == self.term());
         match (&self.stage, batch.term) {
             (_, None) => self.handle_outside_term(from, batch),
             (Stage::InTerm(term), Some(batch_term)) if *term == batch_term => {
@@ -123,6 +124,7 @@ impl ClusterNode {
                 if command.requests_reset() {
                     self.set_watchdog_duty(WatchdogDuty::Reset);
                 }
+                self.note_takeover(&command);
                 let effects = self.worker.handle_command(self.now, *command, self.replica.shared());
                 self.handle_worker_effects(effects);
             }
@@ -187,6 +189,7 @@ impl ClusterNode {
                 debug_assert!(self.stopping.is_some(), "only a daemon that has asked may leave (NODE-12)");
                 self.set_watchdog_duty(WatchdogDuty::None);
                 self.memo.end();
+                self.give_up_lease();
                 self.effects.push(NodeEffect::Exit);
             }
             _ => {}
@@ -245,6 +248,7 @@ impl ClusterNode {
         self.save_again();
         self.watch_disk();
         self.with_coordinator(super::Coordinator::tick);
+        self.renew_lease();
         self.send_heartbeat();
     }
 }

@@ -13,8 +13,8 @@ use super::supplement::{Envelope, JoinDetails, Supplement};
 use super::wire::NEWEST_PROTOCOL;
 use super::{Agreement, ClusterNode, Coordinator, Join, Message, NodeId, Replica, Stage, TermStart, View};
 use crate::core::{
-    Continuation, Core, FencedRemote, HEARTBEAT_MS, JoinedDaemon, NodeDetails, OlderMemo, RemoteState, ReportCount, ResumeState,
-    SharedState, Takeover, Tickets, name_in_state,
+    Continuation, Continuity, Core, FencedRemote, HEARTBEAT_MS, JoinedDaemon, NodeDetails, OlderMemo, RemoteState, ReportCount,
+    ResumeState, SharedState, Takeover, Tickets, name_in_state,
 };
 use crate::node::NodeEffect;
 use crate::worker::Worker;
@@ -82,6 +82,17 @@ impl Joining {
     fn is_informed(&self, id: NodeId, agreement: &Agreement) -> bool {
         let progress = |id: NodeId| self.joins.get(&id).map(|join| (join.term, join.position));
         agreement.state_source.is_some_and(|source| progress(source) == progress(id))
+    }
+
+    /// What a node knows of the time before the new term, if it has had the last term's decisions. So many nodes are listed.
+    fn continuity(&self, id: NodeId, agreement: &Agreement, listed: usize) -> Continuity {
+        let informed = BTreeSet::from_iter(self.joins.keys().filter(|&&id| self.is_informed(id, agreement)));
+        match self.joins.get(&id).and_then(|join| join.term) {
+            Some(last) if informed.contains(&id) && 2 * informed.len() > listed => {
+                Continuity::After { term: last.number, has_its_coordinator: informed.contains(&last.coordinator) }
+            }
+            _ => Continuity::Broken,
+        }
     }
 
     /// The nodes whose part of the term's start is missing.
@@ -259,7 +270,8 @@ impl Joining {
             let boot = self.details.get(id).and_then(|details| details.boot.clone());
             let tells_sbd_at_once = self.details.get(id).is_some_and(|details| details.release().tells_sbd_at_once());
             let (run, has_watchdog) = (join.run.0.clone(), join.watchdog_ms.is_some());
-            (join.name.clone(), JoinedDaemon { boot, run, has_watchdog, runs_nothing, tells_sbd_at_once })
+            let lacks_sbd = self.details.get(id).is_some_and(|details| details.node.lacks_sbd);
+            (join.name.clone(), JoinedDaemon { boot, run, has_watchdog, runs_nothing, tells_sbd_at_once, lacks_sbd })
         });
         let ended = self.details.iter().filter_map(|(id, details)| Some((&self.joins.get(id)?.name, &details.ended_fencing)));
         let ended = ended.flat_map(|(caller, commands)| commands.iter().map(|&command| (command, caller.clone())));
@@ -353,6 +365,8 @@ impl ClusterNode {
             paused_ms,
         };
         self.outgoing = Envelope::default();
+        self.leases.end_term();
+        self.outgoing.leases = self.leases.rests(self.now.monotonic_ms);
         self.outgoing.supplement(Supplement::Join(Box::new(details)));
         self.outgoing.push(Message::Join(Box::new(join)));
     }
@@ -498,6 +512,10 @@ impl ClusterNode {
         let last = self.replica.last_term().map(|last| (last.term.number, has_decided));
         debug_assert!(last <= Some((agreement.term.number, false)), "a term with decisions is followed by a higher one");
         let Stage::Joining(joining) = std::mem::replace(&mut self.stage, Stage::InTerm(agreement.term)) else { return };
+        let continuity = match self.replica.knows_members() {
+            true => joining.continuity(self.id, agreement, self.node_list.nodes.len()),
+            false => Continuity::Broken,
+        };
         // The others may have removed a resource that runs here.
         let has_missed_changes = self.replica.position().is_none() || !joining.is_informed(self.id, agreement);
         if !agreement.needs_synchronization {
@@ -550,6 +568,7 @@ impl ClusterNode {
                 awaits_daemons: before.awaits_daemons() && self.capabilities.awaits_daemons(),
                 lacks_remotes: !self.capabilities.runs_remotes(),
                 last_contact_ms: Some(self.now.monotonic_ms.saturating_sub(joining.without_contact_ms())),
+                continuity,
             };
             let resume_state = ResumeState {
                 term: agreement.term.number,

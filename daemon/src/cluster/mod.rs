@@ -23,6 +23,7 @@ mod delivery;
 mod heartbeats;
 mod invariants;
 mod joining;
+mod leases;
 mod lineage;
 mod message;
 mod outbox;
@@ -56,10 +57,10 @@ pub use wire::{NEWEST_PROTOCOL, OLDEST_PROTOCOL};
 use crate::alerts::Alerts;
 use crate::core::{
     ActionLogger, Attributes, Banishment, CallId, ChannelEvent, Core, CorosyncState, LastCopy, NodeDetails, NodeList, Now,
-    ProcessExit, RequestSource, SbdTimes, Settings, Step, Successions, Tickets, TransitionInput, metric,
+    ProcessExit, RequestSource, Settings, Step, Successions, Tickets, TransitionInput, metric,
 };
 use crate::disk_watch::DiskWatch;
-use crate::node::{Memo, MemoEntry, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, ShutdownTimeout};
+use crate::node::{Memo, MemoEntry, MemoWriter, Node, NodeEffect, NodeEvent, Reliability, SbdDisks, ShutdownTimeout};
 use crate::worker::{Host, StartedInstance, WorkerEffect};
 
 use banishment::WatchdogDuty;
@@ -67,6 +68,7 @@ use capabilities::Capabilities;
 use coordinator::Coordinator;
 use heartbeats::Heartbeats;
 use joining::Joining;
+use leases::Leases;
 use outbox::Outbox;
 use requests::Requests;
 use resumption::Inheritance;
@@ -118,6 +120,7 @@ pub struct ClusterNode {
     coordinator: Option<Coordinator>,
     requests: Requests,
     heartbeats: Heartbeats,
+    leases: Leases,
     alerts: Alerts,
     /// None if nobody takes its entries.
     logger: Option<ActionLogger>,
@@ -191,6 +194,7 @@ impl ClusterNode {
             coordinator: None,
             requests: Requests::default(),
             heartbeats: Heartbeats::default(),
+            leases: Leases::new(now),
             alerts: Alerts::default(),
             logger: None,
             shutdown_timeout: ShutdownTimeout::default(),
@@ -408,9 +412,14 @@ impl Node for ClusterNode {
         self.own_reliability(now)
     }
 
-    fn note_sbd_disks(&mut self, times: Option<SbdTimes>) {
-        self.has_sbd_disks = true;
-        self.details.sbd_times = times;
+    fn note_sbd_disks(&mut self, disks: SbdDisks) {
+        match disks {
+            SbdDisks::None => self.details.lacks_sbd = true,
+            SbdDisks::Watched(times) => {
+                self.has_sbd_disks = true;
+                self.details.sbd_times = times;
+            }
+        }
     }
 
     fn fitness_for_sbd(&self, now: Now) -> Duration {
@@ -447,13 +456,8 @@ impl Node for ClusterNode {
         Some(self.logger.get_or_insert_with(|| ActionLogger::new(self.settings.node.clone())))
     }
 
-    fn serves(&self, service: &Service, now: Now) -> Result<(), Unavailable> {
-        let document = self.replica.document();
-        let may_act = self.view.quorum || document.has_quorum_policy(&["ignore"]);
-        if !may_act || self.banishment.is_some() || !self.heartbeats.is_connected(now.monotonic_ms, &self.corosync()) {
-            return Err(Unavailable::Unsure);
-        }
-        self.worker.own().serves(service, document, now)
+    fn serves(&mut self, service: &Service, now: Now) -> Result<(), Unavailable> {
+        self.judge_service(service, now)
     }
 
     fn coordinating_core(&self) -> Option<&Core> {
@@ -520,6 +524,7 @@ impl Node for ClusterNode {
             core,
             self.worker.deadline(),
             self.protocol_deadline(),
+            self.lease_deadline(),
             self.requests.deadline(),
             self.shutdown_timeout.deadline(),
             self.save_again_ms,

@@ -8,7 +8,7 @@ use pengine_controller::compat::{RequestDetails, call_of, reply_for};
 
 use super::supplement::Supplement;
 use super::{ClusterNode, Message};
-use crate::core::{Address, Ask, Call, LocalCopy, RequestId, RequestSource, acls_are_enabled, may_follow};
+use crate::core::{Address, Ask, Call, LocalCopy, RequestId, RequestSource, acls_are_enabled, increment_in, may_follow};
 use crate::node::{AcceptedUpdate, NodeEffect};
 
 /// After this many milliseconds without an answer the node shows the state from its own copy.
@@ -81,6 +81,30 @@ impl Requests {
                     awaits_copy: false,
                 },
             );
+        }
+    }
+
+    /// Forgets the accepted updates that a later one replaces. Each answer from the copy replays them all, so without this a long pause
+    /// of corosync would cost the square of its updates.
+    fn drop_replaced_updates(&mut self) {
+        let (mut last, mut replaced) = (BTreeMap::new(), Vec::new());
+        for (&request, open) in self.in_order().filter(|(_, open)| open.is_accepted) {
+            let Ask::Agent(AgentRequest::SetAttribute { name, value, node, lifetime, private, dampening }) = &open.call.what
+            else {
+                continue;
+            };
+            // The first update of an attribute decides about its settings, and an increment needs the value before it.
+            let settings = (*private, *dampening);
+            if let Some((earlier, earlier_settings)) =
+                last.insert((name, node, *lifetime == Lifetime::Reboot), (request, settings))
+                && earlier_settings == settings
+                && value.as_deref().is_some_and(|value| increment_in(value).is_none())
+            {
+                replaced.push(earlier);
+            }
+        }
+        for request in replaced {
+            self.open.remove(&request);
         }
     }
 
@@ -267,6 +291,7 @@ impl ClusterNode {
             }
         }
         self.requests.open = all;
+        self.requests.drop_replaced_updates();
         self.effects.extend(replies);
     }
 

@@ -110,6 +110,9 @@ pub(super) struct Envelope {
     /// The sender's commands that have got more time. Nodes of 0.1.3 ignore an unknown field, but not an unknown supplement.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) extensions: Vec<Extension>,
+    /// For how many more milliseconds these nodes may answer health checks with yes.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) leases: BTreeMap<NodeId, u64>,
 }
 
 impl Envelope {
@@ -131,6 +134,7 @@ impl Envelope {
             .extend(later.supplements.into_iter().map(|(before, supplement)| (self.messages.len() + before, supplement)));
         self.messages.extend(later.messages);
         self.extensions.extend(later.extensions);
+        self.leases.extend(later.leases);
     }
 
     /// Whether it has only the operations of resources and their results. No client and no fencing waits for these.
@@ -156,14 +160,16 @@ impl Envelope {
             supplements: Vec<(usize, Supplement)>,
             #[serde(default)]
             extensions: Vec<Extension>,
+            #[serde(default)]
+            leases: BTreeMap<NodeId, u64>,
         }
         let text = std::str::from_utf8(bytes).map_err(serde_json::Error::custom)?;
-        let Unread { term, messages, supplements, extensions } = serde_json::from_str(text)?;
+        let Unread { term, messages, supplements, extensions, leases } = serde_json::from_str(text)?;
         // A heartbeat has no effect, and keeps the places of the supplements.
         let read = |message: &RawValue| {
             if reader.skips(message.get()) { Ok(Message::Heartbeat) } else { serde_json::from_str(message.get()) }
         };
-        Ok(Self { term, messages: messages.into_iter().map(read).collect::<Result<_, _>>()?, supplements, extensions })
+        Ok(Self { term, messages: messages.into_iter().map(read).collect::<Result<_, _>>()?, supplements, extensions, leases })
     }
 
     /// Everything in the order in which it was added.

@@ -31,6 +31,8 @@ mod writer_end;
 use std::collections::VecDeque;
 use std::io;
 use std::path::Path;
+use std::sync::mpsc as std_mpsc;
+use std::time::{Duration, Instant};
 
 use pengine_control::Version;
 use pengine_host::files::TextPart;
@@ -74,6 +76,10 @@ const INPUTS: &str = "inputs";
 /// memory.
 const MAX_WAITING_INPUTS: usize = 32;
 
+/// After a save that has taken so long, further writes wait until the disk has had nothing to do for [`QUIET_TIME`].
+const SLOW_SAVE: Duration = Duration::from_secs(1);
+const QUIET_TIME: Duration = Duration::from_secs(10);
+
 /// Something to save.
 #[derive(Debug)]
 enum SaveRequest {
@@ -87,7 +93,7 @@ enum SaveRequest {
 /// Writes what the node wants to keep, in threads beside the event loop, and in the order of the requests.
 #[derive(Debug)]
 pub struct Disk {
-    saves: mpsc::UnboundedSender<SaveRequest>,
+    saves: std_mpsc::Sender<SaveRequest>,
     saving: JoinHandle<()>,
     inputs: mpsc::Sender<TransitionInput>,
     archiving: JoinHandle<()>,
@@ -102,8 +108,8 @@ impl Disk {
 
     /// Like [`Self::start`], and keeps Pacemaker's file up to date, beginning with this configuration.
     pub(crate) fn start_with(store: Store, archive: Archive, inbox: Inbox, copy: Option<(PacemakerFile, String)>) -> Self {
-        let (saves, waiting) = mpsc::unbounded_channel();
-        let saving = spawn_blocking(move || save_all(store, waiting, &inbox, copy));
+        let (saves, waiting) = std_mpsc::channel();
+        let saving = spawn_blocking(move || save_all(store, &waiting, &inbox, copy));
         let (inputs, waiting) = mpsc::channel(MAX_WAITING_INPUTS);
         let archiving = spawn_blocking(move || archive_all(archive, waiting));
         Self { saves, saving, inputs, archiving }
@@ -165,7 +171,7 @@ impl Disk {
 
 fn save_all(
     mut store: Store,
-    mut waiting: mpsc::UnboundedReceiver<SaveRequest>,
+    waiting: &std_mpsc::Receiver<SaveRequest>,
     inbox: &Inbox,
     mut copy: Option<(PacemakerFile, String)>,
 ) {
@@ -183,9 +189,35 @@ fn save_all(
     let mut record = TermRecord::new(store.term());
     let mut newest = NewestGeneration::default();
     let mut queue = VecDeque::new();
-    while let Some(what) = queue.pop_front().or_else(|| waiting.blocking_recv()) {
+    let mut tidy_after = None;
+    loop {
+        // No change waits for these writes, so they yield to all others (EXEC-38).
+        if queue.is_empty()
+            && let Some(quiet_time) = tidy_after
+        {
+            match waiting.recv_timeout(quiet_time) {
+                Ok(what) => queue.push_back(what),
+                Err(_) => {
+                    tidy_after = None;
+                    OpenSaves::sync(&store);
+                    update(&copy, &store);
+                }
+            }
+        }
+        let Some(what) = queue.pop_front().or_else(|| waiting.recv().ok()) else { break };
         match what {
-            SaveRequest::Configuration(version, xml) => {
+            SaveRequest::Configuration(mut version, mut xml) => {
+                // A disk that is behind would never catch up if it wrote each version. A later one has all changes of the earlier ones,
+                // and the cluster no longer waits for those.
+                let mut answered = vec![version];
+                queue.extend(waiting.try_iter());
+                while matches!(queue.front(), Some(SaveRequest::Configuration(next, _)) if !is_older(*next, version))
+                    && let Some(SaveRequest::Configuration(next, next_xml)) = queue.pop_front()
+                {
+                    (version, xml) = (next, next_xml);
+                    answered.push(version);
+                }
+                let began = Instant::now();
                 let saved = open_saves.save(&mut store, version, &xml);
                 if newest.must_go_after(version, saved.is_ok())
                     && let Err(error) = store.remove_newest()
@@ -199,20 +231,19 @@ fn save_all(
                 let is_saved = saved.is_ok();
                 let result = record.configuration_saved(saved, |last| store.keep_term(last));
                 let result = result.map_err(|error| not_saved(&error, store.folder()));
-                queue.extend(std::iter::from_fn(|| waiting.try_recv().ok()));
+                queue.extend(waiting.try_iter());
                 // If the node has given up on a slow disk, the configuration that is in effect is waiting behind this one.
                 let is_withdrawn =
                     queue.iter().any(|next| matches!(next, SaveRequest::Configuration(next, _) if is_older(*next, version)));
                 if !is_withdrawn {
                     OpenSaves::close(&store);
                 }
-                inbox.send_blocking(NodeEvent::Saved(version, result));
-                if is_saved && queue.is_empty() {
-                    OpenSaves::sync(&store);
+                for version in answered {
+                    inbox.send_blocking(NodeEvent::Saved(version, result.clone()));
                 }
                 if is_saved {
                     copy = copy.map(|(file, _)| (file, xml));
-                    update(&copy, &store);
+                    tidy_after = Some(if began.elapsed() < SLOW_SAVE { Duration::ZERO } else { QUIET_TIME });
                 }
             }
             SaveRequest::Aside(version, xml) => match store.keep_aside(&xml) {

@@ -3,10 +3,12 @@
 //! OCF agents log with the shell functions of OCF, which append to the file in `HA_LOGFILE`. Their standard error can't be used
 //! for that, because many agents read the standard error of their own functions.
 
+use std::collections::HashSet;
 use std::fs::{self, File};
 use std::io::{self, Read as _, Seek as _, SeekFrom};
 use std::path::{Path, PathBuf};
-use std::time::Duration;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
 
 use pengine::agent::SecretValues;
 use tokio::time::timeout;
@@ -22,6 +24,42 @@ use crate::core::AgentCall;
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How much is read at once. If an agent writes faster, the rest waits.
 const MAX_AT_ONCE: u64 = 256 * 1024;
+
+/// How often the files of ended calls are removed.
+const SWEEP_INTERVAL: Duration = Duration::from_secs(2);
+
+/// The folder of this daemon's log files.
+#[derive(Debug)]
+pub(super) struct LogFolder {
+    path: PathBuf,
+    /// The files of the running calls, and when the others were last removed.
+    state: Mutex<(HashSet<PathBuf>, Instant)>,
+}
+
+impl LogFolder {
+    pub(super) fn new(settings: &ExecutorSettings) -> Self {
+        Self { path: folder(settings), state: Mutex::new((HashSet::new(), Instant::now())) }
+    }
+
+    fn state(&self) -> MutexGuard<'_, (HashSet<PathBuf>, Instant)> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Ends the use of a file. A process that an agent has left behind creates its file again when it logs, so such files are removed
+    /// now and then.
+    fn release(&self, file: &Path) {
+        let (in_use, swept) = &mut *self.state();
+        in_use.remove(file);
+        if swept.elapsed() < SWEEP_INTERVAL {
+            return;
+        }
+        *swept = Instant::now();
+        // What can't be removed now is tried again with the next sweep.
+        for entry in fs::read_dir(&self.path).into_iter().flatten().flatten().filter(|entry| !in_use.contains(&entry.path())) {
+            let _ = fs::remove_file(entry.path());
+        }
+    }
+}
 
 /// How serious a log entry is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,6 +84,7 @@ const LEVELS: [(&str, Level); 7] = [
 /// The file that the agent of one call logs to.
 #[derive(Debug)]
 pub(super) struct AgentLog<'a> {
+    folder: &'a LogFolder,
     call: &'a AgentCall,
     secrets: &'a SecretValues,
     path: PathBuf,
@@ -57,7 +96,7 @@ pub(super) struct AgentLog<'a> {
 }
 
 /// The folder of log files. Agents of an earlier daemon still write to their own.
-pub(super) fn folder(settings: &ExecutorSettings) -> PathBuf {
+fn folder(settings: &ExecutorSettings) -> PathBuf {
     folders::of_calls(settings).join("log").join(std::process::id().to_string())
 }
 
@@ -72,9 +111,10 @@ pub(super) fn prepare(settings: &ExecutorSettings, has_earlier_agents: bool) -> 
 }
 
 impl<'a> AgentLog<'a> {
-    pub(super) fn new(folder: &Path, call: &'a AgentCall, secrets: &'a SecretValues) -> Self {
-        let path = folder.join(call.id.0.to_string());
-        Self { call, secrets, path, read: 0, level: Level::Info, text: Tail::default() }
+    pub(super) fn new(folder: &'a LogFolder, call: &'a AgentCall, secrets: &'a SecretValues) -> Self {
+        let path = folder.path.join(call.id.0.to_string());
+        folder.state().0.insert(path.clone());
+        Self { folder, call, secrets, path, read: 0, level: Level::Info, text: Tail::default() }
     }
 
     pub(super) fn path(&self) -> &Path {
@@ -96,6 +136,7 @@ impl<'a> AgentLog<'a> {
                     }
                     let _ = fs::remove_file(&self.path);
                 }
+                self.folder.release(&self.path);
                 return (done, self.text.text());
             }
         }

@@ -5,6 +5,7 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until};
 
+use super::concurrency::Place;
 use crate::core::CallEnd;
 
 /// When a call must end, even if it isn't done.
@@ -12,12 +13,15 @@ use crate::core::CallEnd;
 pub(super) struct CallLimits {
     deadline: Instant,
     cancelled: watch::Receiver<bool>,
+    /// How much later the deadline is by now, because the agent's tools had to wait.
+    pub(super) extra: watch::Receiver<Duration>,
+    pub(super) place: Place,
 }
 
 impl CallLimits {
     /// A timeout, and a cancellation.
     pub(super) fn new(time: Duration, cancelled: watch::Receiver<bool>) -> Self {
-        Self { deadline: Instant::now() + time, cancelled }
+        Self { deadline: Instant::now() + time, cancelled, extra: watch::channel(Duration::ZERO).1, place: Place::default() }
     }
 
     /// Only a timeout.
@@ -25,21 +29,39 @@ impl CallLimits {
         Self::new(time, watch::channel(false).1)
     }
 
-    /// The same cancellation with another timeout.
+    /// The same cancellation and place with another timeout.
     pub(super) fn with_time(&self, time: Duration) -> Self {
-        Self::new(time, self.cancelled.clone())
+        Self::new(time, self.cancelled.clone()).in_place(self.place.clone())
+    }
+
+    pub(super) fn in_place(self, place: Place) -> Self {
+        Self { place, ..self }
+    }
+
+    pub(super) fn with_extra(self, extra: watch::Receiver<Duration>) -> Self {
+        Self { extra, ..self }
+    }
+
+    fn end(&self) -> Instant {
+        self.deadline + *self.extra.borrow()
     }
 
     /// The time that is left.
     pub(super) fn rest(&self) -> Duration {
-        self.deadline.saturating_duration_since(Instant::now())
+        self.end().saturating_duration_since(Instant::now())
     }
 
     /// Waits until a limit is reached, and returns which one it is.
     pub(super) async fn reached(&self) -> CallEnd {
-        tokio::select! {
-            () = cancellation(self.cancelled.clone()) => CallEnd::Cancelled,
-            () = sleep_until(self.deadline) => CallEnd::TimedOut,
+        loop {
+            let end = self.end();
+            tokio::select! {
+                () = cancellation(self.cancelled.clone()) => return CallEnd::Cancelled,
+                () = sleep_until(end) => {}
+            }
+            if self.end() == end {
+                return CallEnd::TimedOut;
+            }
         }
     }
 }

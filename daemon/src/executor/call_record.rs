@@ -80,7 +80,7 @@ impl RecordFile {
 #[derive(Debug, Default)]
 pub(super) struct Record {
     pub(super) beginning: Option<Beginning>,
-    agent: Option<Process>,
+    pub(super) agent: Option<Process>,
     pub(super) end: Option<(ProgramResult, u64)>,
 }
 

@@ -16,6 +16,7 @@ use super::runner::NotDone;
 use super::service_pipes::Origin;
 use super::streams::MAX_KEPT;
 use crate::core::{AgentCall, AgentClass};
+use crate::node::NodeEvent;
 
 /// How much of a fence device's list is kept. Only a program that has gone wrong writes more.
 const MAX_LIST: usize = 64 * 1024 * 1024;
@@ -76,13 +77,36 @@ impl Context {
     async fn run_job(&self, call: &AgentCall, mut job: Job, limits: &CallLimits) -> io::Result<ProgramResult> {
         let mut failed_runners = 0;
         while let Some(runner) = self.runner.as_ref().filter(|_| failed_runners < RUNNERS) {
-            match runner.run(&job, &limits.with_time(job.time)).await? {
+            let limits = self.limits_of(&job, limits);
+            match self.attend(call, &job, &limits, runner.run(&job, &limits)).await? {
                 Ok(result) => return Ok(result),
                 Err(NotDone::Unrecorded(reason)) if job.needs_record => self.record_elsewhere(call, &mut job, reason),
                 Err(_) => failed_runners += 1,
             }
         }
-        Ok(Box::pin(job.run(self.if_recorded(job.begin(), job.origin.is_lasting), &limits.with_time(job.time))).await)
+        let (record, limits) = (self.if_recorded(job.begin(), job.origin.is_lasting), self.limits_of(&job, limits));
+        Ok(self.attend(call, &job, &limits, Box::pin(job.run(record, &limits))).await)
+    }
+
+    fn limits_of(&self, job: &Job, of_call: &CallLimits) -> CallLimits {
+        of_call.with_time(job.time).with_extra(self.inbox.tool_waits().follow(job.record()))
+    }
+
+    /// Waits for a run of an agent. Meanwhile it frees the place of an idle agent, and tells the node when the agent gets more time.
+    async fn attend<T>(&self, call: &AgentCall, job: &Job, limits: &CallLimits, run: impl Future<Output = T>) -> T {
+        let tell_node = async {
+            let mut extra = limits.extra.clone();
+            while extra.changed().await.is_ok() {
+                self.inbox.send(NodeEvent::CallExtended(call.id, limits.rest().as_millis().try_into().unwrap_or(u32::MAX))).await;
+            }
+            std::future::pending().await
+        };
+        tokio::select! {
+            biased;
+            result = run => result,
+            never = limits.place.release_when_idle(job.record()) => never,
+            never = tell_node => never,
+        }
     }
 
     /// Gives a job a record in the spare folder, or lets it do without one if that has failed, too.

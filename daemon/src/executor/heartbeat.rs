@@ -3,15 +3,22 @@
 use pengine::agent::SecretValues;
 
 use super::Context;
+use super::agent_files::AgentFile;
 use super::call_limits::CallLimits;
 use super::environment;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::{Output, Program};
 use crate::core::AgentCall;
 
-pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretValues, limits: &CallLimits) -> CallOutcome {
+pub(super) async fn run(
+    context: &Context,
+    call: &AgentCall,
+    file: Option<&AgentFile>,
+    secrets: &SecretValues,
+    limits: &CallLimits,
+) -> CallOutcome {
     let settings = &context.settings;
-    let Some(path) = settings.program(&call.agent) else {
+    let Some(path) = file.map(|file| file.path.clone()) else {
         let path = settings.legacy_directory.join(&call.agent.name);
         return CallOutcome::not_installed(format!("there is no script {}", path.display()));
     };

@@ -1,9 +1,11 @@
 //! Starts a process without what is special about the daemon's own: its priority, its protection from the OOM killer, and its
-//! open files (EXEC-22). Services would inherit them.
+//! open files with their limit (EXEC-22). Services would inherit them.
 
 use std::cell::Cell;
-use std::io;
+use std::ffi::{OsStr, OsString};
+use std::io::{self, BufRead as _, BufReader, Read as _};
 use std::os::fd::OwnedFd;
+use std::os::unix::ffi::OsStrExt as _;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
@@ -14,21 +16,54 @@ use tokio::process::{Child, Command};
 
 use super::process_info::ProcessInfo;
 use crate::memory;
+use crate::open_files::{self, PRLIMIT};
 
 /// The program of util-linux that runs another one with a scheduling policy.
 const CHRT: &str = "/usr/bin/chrt";
 /// For how long the scheduling policy is taken as known. Somebody may change it at any time.
 const BURST: Duration = Duration::from_secs(1);
 
-/// A command that runs a program with normal scheduling.
+/// The exit statuses with which a launcher says that it can't run its program. The program itself may use them, too.
+pub(super) const CANNOT_RUN: [i32; 2] = [126, 127];
+
+/// A command that runs a program with normal scheduling, and with the usual limit of open files.
+///
+/// Starting a process blocks its parent until the kernel has read the program. A launcher is read at once, so a program on a share that
+/// hangs blocks only its own process, which its timeout can end (EXEC-39).
 pub(super) fn command(program: &Path) -> Command {
-    // If the program can't be run, the error must be about it.
-    if has_special_scheduling() && [program, Path::new(CHRT)].into_iter().all(|path| access(path, Access::EXEC_OK).is_ok()) {
-        let mut command = Command::new(CHRT);
-        command.args(["--other", "0"]).arg(program);
-        return command;
+    let is_installed = |launcher| access(launcher, Access::EXEC_OK).is_ok();
+    let mut words: Vec<OsString> = Vec::new();
+    if is_installed(PRLIMIT) {
+        words.extend([PRLIMIT.into(), format!("--nofile={}:", open_files::of_agents()).into(), "--".into()]);
     }
-    Command::new(program)
+    if has_special_scheduling() && is_installed(CHRT) {
+        words.extend([CHRT, "--other", "0"].map(Into::into));
+    }
+    words.push(program.into());
+    let mut command = Command::new(&words[0]);
+    command.args(&words[1..]);
+    command
+}
+
+/// Fails if a program or its interpreter can't be run. This may block.
+pub(super) fn check_runnable(program: &Path) -> io::Result<()> {
+    access(program, Access::EXEC_OK)?;
+    let mut first_line = Vec::new();
+    BufReader::new(std::fs::File::open(program)?.take(256)).read_until(b'\n', &mut first_line)?;
+    // The kernel takes a carriage return for a part of the name.
+    let mut words = first_line.strip_prefix(b"#!").unwrap_or_default().split(|byte| b" \t\n".contains(byte));
+    match words.find(|word| !word.is_empty()) {
+        Some(interpreter) => Ok(access(OsStr::from_bytes(interpreter), Access::EXEC_OK)?),
+        None => Ok(()),
+    }
+}
+
+/// Whether a file is a script or a program. A launcher passes any other to the shell, for which an empty one succeeds. This may block.
+pub(super) fn has_known_format(program: &Path) -> io::Result<bool> {
+    const ELF_HEADER: usize = 52;
+    let mut start = Vec::new();
+    std::fs::File::open(program)?.take(ELF_HEADER as u64).read_to_end(&mut start)?;
+    Ok(start.starts_with(b"#!") || start.starts_with(b"\x7fELF") && start.len() == ELF_HEADER)
 }
 
 fn has_special_scheduling() -> bool {

@@ -3,6 +3,8 @@
 use std::sync::Arc;
 
 use pengine::agent::SecretValues;
+use pengine_host::agents::METADATA_TIMEOUT;
+use tokio::time::timeout;
 
 use super::outcome::ocf_status;
 use super::{Context, Executor, reason, secrets};
@@ -23,7 +25,10 @@ impl Executor {
 impl LocalAgents {
     /// Tells the node the agent's meta-data, and adapts the call to them. Returns the values that its result must not show.
     pub(crate) async fn prepare(&self, call: &mut AgentCall, inbox: &Inbox) -> SecretValues {
-        let taken = self.0.metadata.take(&self.0.settings, &call.agent).await;
+        // The remote node has its own file, so the call goes on without this one.
+        let file = timeout(METADATA_TIMEOUT, self.0.agent_files.find(&self.0.settings, &call.agent)).await;
+        let file = file.ok().and_then(Result::ok).flatten();
+        let taken = self.0.metadata.take(&self.0.settings, &call.agent, file.as_ref()).await;
         if let Some((metadata, true)) = &taken {
             inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata.clone())).await;
         }

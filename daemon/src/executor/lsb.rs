@@ -3,15 +3,16 @@
 use pengine::agent::SecretValues;
 
 use super::Context;
+use super::agent_files::AgentFile;
 use super::call_limits::CallLimits;
 use super::environment;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::Program;
 use crate::core::AgentCall;
 
-pub(super) async fn run(context: &Context, call: &AgentCall, limits: &CallLimits) -> CallOutcome {
+pub(super) async fn run(context: &Context, call: &AgentCall, file: Option<&AgentFile>, limits: &CallLimits) -> CallOutcome {
     let settings = &context.settings;
-    let Some(path) = settings.program(&call.agent) else {
+    let Some(path) = file.map(|file| file.path.clone()) else {
         let (name, folder) = (&call.agent.name, settings.init_directory.display());
         return CallOutcome::not_installed(format!("there is no init script '{name}' in {folder}"));
     };

@@ -1,14 +1,13 @@
 //! Reads the meta-data of agents: once for each agent, and again when the agent has changed.
 
 use std::collections::{BTreeMap, HashMap};
-use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::time::SystemTime;
 
 use pengine::agent;
 use pengine_host::agents::METADATA_TIMEOUT;
 use tokio::sync::Mutex;
 
+use super::agent_files::AgentFile;
 use super::call_limits::CallLimits;
 use super::process::{Program, ProgramResult};
 use super::{ExecutorSettings, ocf, stonith};
@@ -26,7 +25,7 @@ pub(super) struct MetadataCache(Mutex<HashMap<Agent, Arc<Mutex<Entry>>>>);
 /// The meta-data of an agent.
 #[derive(Debug, Default)]
 struct Entry {
-    version: Option<FileVersion>,
+    file: Option<AgentFile>,
     /// How often it was asked.
     tries: u32,
     metadata: Option<AgentMetadata>,
@@ -38,23 +37,11 @@ struct Entry {
     is_sent: bool,
 }
 
-/// Identifies a version of an agent.
-#[derive(Debug, Clone, PartialEq, Eq)]
-struct FileVersion {
-    path: PathBuf,
-    modified: Option<SystemTime>,
-    length: u64,
-}
-
 impl MetadataCache {
-    /// The meta-data of an agent, and whether they are taken for the first time.
-    pub(super) async fn take(&self, settings: &ExecutorSettings, agent: &Agent) -> Option<(AgentMetadata, bool)> {
-        self.read(settings, agent, Entry::take).await
-    }
-
-    /// The meta-data of an agent.
-    pub(super) async fn get(&self, settings: &ExecutorSettings, agent: &Agent) -> Option<AgentMetadata> {
-        self.read(settings, agent, |entry| entry.metadata.clone()).await
+    /// The meta-data of an agent, if they were read.
+    pub(super) async fn get(&self, agent: &Agent) -> Option<AgentMetadata> {
+        let entry = self.0.lock().await.get(agent).cloned()?;
+        entry.lock().await.metadata.clone()
     }
 
     /// The defaults of an agent's parameters, if its meta-data were read.
@@ -87,19 +74,22 @@ impl MetadataCache {
         }
     }
 
-    async fn read<T>(&self, settings: &ExecutorSettings, agent: &Agent, what: impl FnOnce(&mut Entry) -> Option<T>) -> Option<T> {
-        if !matches!(agent.class, AgentClass::Ocf | AgentClass::Stonith) {
-            return None;
-        }
-        let version = file_version(&settings.program(agent)?);
+    /// The meta-data of an agent, and whether they are taken for the first time.
+    pub(super) async fn take(
+        &self,
+        settings: &ExecutorSettings,
+        agent: &Agent,
+        file: Option<&AgentFile>,
+    ) -> Option<(AgentMetadata, bool)> {
+        let file = file.filter(|_| matches!(agent.class, AgentClass::Ocf | AgentClass::Stonith))?;
         let entry = Arc::clone(self.0.lock().await.entry(agent.clone()).or_default());
         let mut entry = entry.lock().await;
-        if entry.version != version {
-            *entry = Entry { version, ..Entry::default() };
+        if entry.file.as_ref() != Some(file) {
+            *entry = Entry { file: Some(file.clone()), ..Entry::default() };
         }
         if entry.metadata.is_none() && entry.tries < MAX_TRIES {
             entry.tries += 1;
-            match Box::pin(ask(&program(settings, agent)?)).await {
+            match Box::pin(ask(&program(settings, agent, file)?)).await {
                 Ok(metadata) => {
                     entry.defaults =
                         metadata.parameters.iter().filter_map(|own| Some((own.name.clone(), own.default.clone()?))).collect();
@@ -109,7 +99,7 @@ impl MetadataCache {
                 Err(error) => tracing::warn!(agent = agent.name, %error, "the agent's meta-data can't be read"),
             }
         }
-        what(&mut entry)
+        entry.take()
     }
 }
 
@@ -120,13 +110,8 @@ impl Entry {
     }
 }
 
-fn file_version(path: &Path) -> Option<FileVersion> {
-    let metadata = std::fs::metadata(path).ok()?;
-    Some(FileVersion { path: path.to_owned(), modified: metadata.modified().ok(), length: metadata.len() })
-}
-
-/// The program that prints an agent's meta-data. None if the agent is missing, or if its class has no meta-data.
-fn program(settings: &ExecutorSettings, agent: &Agent) -> Option<Program> {
+/// The program that prints an agent's meta-data. None if its class has no meta-data.
+fn program(settings: &ExecutorSettings, agent: &Agent, file: &AgentFile) -> Option<Program> {
     match agent.class {
         AgentClass::Ocf => {
             let call = AgentCall {
@@ -138,9 +123,9 @@ fn program(settings: &ExecutorSettings, agent: &Agent) -> Option<Program> {
                 timeout_ms: 0,
                 parameters: BTreeMap::new(),
             };
-            Some(ocf::program(settings, &call, ocf::find(settings, agent)?))
+            Some(ocf::program(settings, &call, &call.action, file))
         }
-        AgentClass::Stonith => stonith::program(settings, agent, "action=metadata\n".to_owned()),
+        AgentClass::Stonith => Some(stonith::program(settings, file, "action=metadata\n".to_owned())),
         AgentClass::Lsb | AgentClass::Systemd | AgentClass::Service | AgentClass::Heartbeat => None,
     }
 }

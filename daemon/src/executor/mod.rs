@@ -3,6 +3,7 @@
 //! [`Executor`] limits how many calls run at once, and how long they take. Each class of agents has a file that knows how to
 //! find and call them, and what their exit statuses mean in OCF's terms. `process.rs` runs programs, usually in the `runner`.
 
+mod agent_files;
 mod agent_log;
 mod alert;
 mod call_limits;
@@ -43,6 +44,7 @@ mod settings;
 mod stonith;
 mod streams;
 mod systemd;
+mod turn;
 
 use std::collections::{BTreeSet, HashMap};
 use std::io;
@@ -52,21 +54,21 @@ use std::time::{Duration, Instant};
 
 use pengine::agent::SecretValues;
 use tokio::sync::{Mutex, mpsc, watch};
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 
-use self::call_limits::CallLimits;
-use self::concurrency::{ConcurrencyLimits, PLACE_TIME, Permit};
+use self::agent_files::AgentFiles;
+use self::agent_log::LogFolder;
+use self::concurrency::ConcurrencyLimits;
 use self::earlier_calls::Leftovers;
 use self::evidence::Collector;
 use self::exits::Exits;
 use self::known_secrets::KnownSecrets;
 use self::memo_store::{MemoStore, REFRESH_INTERVAL};
 use self::metadata::MetadataCache;
-use self::outcome::{CallOutcome, ocf_status};
 use self::runner::Runner;
 use self::service_files::ServiceFiles;
 use self::systemd::Systemd;
-use crate::core::{AgentCall, AgentClass, CallEnd, CallId, CallResult, ProcessExit};
+use crate::core::{AgentCall, CallEnd, CallId, CallResult, ProcessExit};
 use crate::disk::EvidenceStore;
 use crate::inbox::Inbox;
 use crate::node::{Memo, MemoEntry, NodeEvent};
@@ -91,7 +93,6 @@ pub(crate) use folders::boot;
 #[derive(Debug)]
 pub struct Executor {
     context: Arc<Context>,
-    inbox: Inbox,
     /// What cancels each call. Some calls may have ended.
     cancels: HashMap<CallId, watch::Sender<bool>>,
     exits: Option<mpsc::UnboundedReceiver<ProcessExit>>,
@@ -100,9 +101,11 @@ pub struct Executor {
 /// What calls share.
 #[derive(Debug)]
 struct Context {
-    settings: ExecutorSettings,
+    settings: Arc<ExecutorSettings>,
+    inbox: Inbox,
+    agent_files: AgentFiles,
     /// The folders of agents' logs, and of the records that no memo refers to.
-    logs: PathBuf,
+    logs: LogFolder,
     records: PathBuf,
     leftovers: Leftovers,
     /// None if the daemon itself is the parent of the agents.
@@ -176,7 +179,7 @@ impl Executor {
             files: Arc::new(ServiceFiles::new(reader)),
             secrets: KnownSecrets::default(),
             evidence: OnceLock::new(),
-            logs: agent_log::folder(&settings),
+            logs: LogFolder::new(&settings),
             records: call_record::folder(&settings),
             leftovers,
             runner,
@@ -186,9 +189,11 @@ impl Executor {
             systemd: Systemd::new(settings.bus.clone(), settings.unit_additions.clone()),
             devices: Mutex::default(),
             device_lists: Mutex::default(),
-            settings,
+            settings: Arc::new(settings),
+            inbox,
+            agent_files: AgentFiles::default(),
         };
-        Ok(Self { context: Arc::new(context), inbox, cancels: HashMap::new(), exits: Some(hints) })
+        Ok(Self { context: Arc::new(context), cancels: HashMap::new(), exits: Some(hints) })
     }
 
     /// Takes the receiver of the exits of processes between two monitors. There is only one.
@@ -222,14 +227,14 @@ impl Executor {
         let (cancel, cancelled) = watch::channel(false);
         self.cancels.retain(|_, cancel| !cancel.is_closed());
         self.cancels.insert(call.id, cancel);
-        let (context, inbox) = (Arc::clone(&self.context), self.inbox.clone());
+        let context = Arc::clone(&self.context);
         context.exits.before(&call);
         systemd::boot::guard(&context, &call);
         tokio::spawn(async move {
-            let result = context.handle(&call, cancelled, &inbox).await;
+            let result = context.handle(&call, cancelled).await;
             context.exits.after(&context, &call, &result);
             tracing::debug!(resource = call.resource, action = call.action, ?result, "call ended");
-            inbox.send(NodeEvent::CallEnded(call.id, result)).await;
+            context.inbox.send(NodeEvent::CallEnded(call.id, result)).await;
         });
     }
 
@@ -242,10 +247,10 @@ impl Executor {
 
     /// Makes a call whose result the node never gets. It begins when the future is polled.
     pub(crate) fn run(&self, call: AgentCall) -> impl Future<Output = CallResult> + use<> {
-        let (context, inbox) = (Arc::clone(&self.context), self.inbox.clone());
+        let context = Arc::clone(&self.context);
         async move {
             let (_cancel, cancelled) = watch::channel(false);
-            context.handle(&call, cancelled, &inbox).await
+            context.handle(&call, cancelled).await
         }
     }
 
@@ -276,19 +281,9 @@ impl Executor {
 }
 
 impl Context {
-    async fn handle(&self, call: &AgentCall, cancelled: watch::Receiver<bool>, inbox: &Inbox) -> CallResult {
-        let delay = call.start_delay();
-        let queued = Instant::now() + delay;
-        let mut permit = tokio::select! {
-            biased;
-            () = call_limits::cancellation(cancelled.clone()) => None,
-            permit = self.acquire_permit(call, delay) => Some(permit),
-        };
-        let (begun, earlier) = (Instant::now(), self.time_spent(call));
-        let outcome = match &mut permit {
-            Some(permit) => self.run_with_permit(call, permit, cancelled, inbox).await,
-            None => CallOutcome::ended(CallEnd::Cancelled),
-        };
+    async fn handle(&self, call: &AgentCall, cancelled: watch::Receiver<bool>) -> CallResult {
+        let (queued, earlier) = (Instant::now() + call.start_delay(), self.time_spent(call));
+        let (outcome, begun) = self.take_turn(call, cancelled).await;
         if outcome.end == CallEnd::TimedOut && !outcome.unfinished.is_empty() {
             let (resource, action) = (&call.resource, &call.action);
             let unfinished: Vec<String> = outcome.unfinished.iter().map(ToString::to_string).collect();
@@ -305,78 +300,8 @@ impl Context {
             exit_status: outcome.exit_status,
             reason: reason(&call.action, longer_ms.unwrap_or(call.timeout_ms), outcome.end, outcome.reason),
             output: outcome.output,
-            exec_ms: milliseconds(earlier + permit.as_ref().map_or(Duration::ZERO, |_| begun.elapsed())),
+            exec_ms: milliseconds(earlier + begun.elapsed()),
             queue_ms: milliseconds(begun.saturating_duration_since(queued)),
-        }
-    }
-
-    /// Runs a call that has a permit.
-    async fn run_with_permit(
-        &self,
-        call: &AgentCall,
-        permit: &mut Permit,
-        cancelled: watch::Receiver<bool>,
-        inbox: &Inbox,
-    ) -> CallOutcome {
-        // Many calls may wait for a permit, and need no room for this yet.
-        let mut ended = Box::pin(self.run_with_secrets(call.clone(), cancelled, inbox));
-        match timeout(PLACE_TIME, &mut ended).await {
-            Ok(outcome) => outcome,
-            Err(_) => {
-                permit.release_place();
-                ended.await
-            }
-        }
-    }
-
-    /// Gives secrets to the agent, and keeps them out of the outcome.
-    async fn run_with_secrets(&self, mut call: AgentCall, cancelled: watch::Receiver<bool>, inbox: &Inbox) -> CallOutcome {
-        // The meta-data come first, because they say which parameters are private.
-        let metadata = self.metadata.take(&self.settings, &call.agent).await;
-        if let Some((metadata, true)) = &metadata {
-            inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata.clone())).await;
-        }
-        self.metadata.extend(&mut call, inbox).await;
-        call.parameters.remove(AgentCall::DEFAULT_TIMEOUT);
-        let own = match secrets::reveal(&self.settings, &mut call, metadata.as_ref().map(|(metadata, _)| metadata)) {
-            Ok(secrets) => secrets,
-            // Other nodes may have the secret. "Not configured" would stop the resource on all of them (EXEC-9).
-            Err(reason) => return CallOutcome::exited(ocf_status::WRONG_ARGUMENTS, reason),
-        };
-        let secrets = self.secrets.beside(own.clone());
-        let work = std::pin::pin!(async {
-            let _closure = self.files.make_way_for(&call).await;
-            // The cluster reads the names of nodes in a fence agent's output, and any password may equal one.
-            let secrets = if call.agent.class == AgentClass::Stonith { &own } else { &secrets };
-            self.run(&call, secrets, &CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled)).await
-        });
-        let Some(evidence) = self.evidence.get() else { return work.await };
-        let defaults = self.metadata.defaults(&call.agent).await;
-        evidence.follow(&call, exits::unit_of(self, &call), defaults, &secrets, work).await
-    }
-
-    /// Waits until a call may run.
-    async fn acquire_permit(&self, call: &AgentCall, delay: Duration) -> Permit {
-        if self.is_resumed(call) {
-            return Permit::default();
-        }
-        // Even a timer without a delay would wake the daemon once more.
-        if !delay.is_zero() {
-            sleep(delay).await;
-        }
-        self.leftovers.wait_for(&call.resource).await;
-        self.limits.acquire(call).await
-    }
-
-    async fn run(&self, call: &AgentCall, secrets: &SecretValues, limits: &CallLimits) -> CallOutcome {
-        // Without the boxes, each call would take as much memory as the largest kind.
-        match call.agent.class {
-            AgentClass::Ocf => Box::pin(ocf::run(self, call, secrets, limits)).await,
-            AgentClass::Lsb => Box::pin(lsb::run(self, call, limits)).await,
-            AgentClass::Systemd => Box::pin(self.run_unit(call, limits)).await,
-            AgentClass::Service => Box::pin(service::run(self, call, limits)).await,
-            AgentClass::Heartbeat => Box::pin(heartbeat::run(self, call, secrets, limits)).await,
-            AgentClass::Stonith => Box::pin(stonith::run(self, call, secrets, limits)).await,
         }
     }
 }

@@ -1,11 +1,10 @@
 //! Agents of the Open Cluster Framework.
 
-use std::path::PathBuf;
-
 use pengine::agent::SecretValues;
 use pengine_host::agents::DEFAULT_PROVIDER;
 
 use super::Context;
+use super::agent_files::AgentFile;
 use super::agent_log::AgentLog;
 use super::call_limits::CallLimits;
 use super::environment;
@@ -14,43 +13,40 @@ use super::process::Program;
 use super::settings::ExecutorSettings;
 use crate::core::{Agent, AgentCall, RELOAD_AGENT};
 
-/// Where an agent is.
-#[derive(Debug, Clone)]
-pub(super) struct Place {
-    pub(super) path: PathBuf,
-    /// The root that the agent needs in its environment.
-    pub(super) root: PathBuf,
-}
+/// The interpreter of our own agents.
+const SHELL: &str = "/bin/sh";
 
-pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretValues, limits: &CallLimits) -> CallOutcome {
+pub(super) async fn run(
+    context: &Context,
+    call: &AgentCall,
+    file: Option<&AgentFile>,
+    secrets: &SecretValues,
+    limits: &CallLimits,
+) -> CallOutcome {
     let settings = &context.settings;
-    let Some(place) = find(settings, &call.agent) else {
-        return CallOutcome::not_installed(missing(settings, &call.agent));
-    };
-    let mut program = program(settings, call, place);
-    if call.action == RELOAD_AGENT {
-        let metadata = context.metadata.get(settings, &call.agent).await;
-        program.arguments = vec![metadata.and_then(|metadata| metadata.reload()).unwrap_or(RELOAD_AGENT).to_owned()];
+    let Some(file) = file else { return CallOutcome::not_installed(missing(settings, &call.agent)) };
+    let mut action = call.action.as_str();
+    if action == RELOAD_AGENT {
+        action = context.metadata.get(&call.agent).await.and_then(|metadata| metadata.reload()).unwrap_or(RELOAD_AGENT);
     }
+    let mut program = program(settings, call, action, file);
     let log = AgentLog::new(&context.logs, call, secrets);
     environment::log_to(&mut program.environment, &log);
     let (result, logged) = log.follow(std::pin::pin!(context.run_program(call, program, limits))).await;
     CallOutcome::of_program(result.with_log(&logged), secrets, |status, _| status)
 }
 
-/// Finds an agent.
-pub(super) fn find(settings: &ExecutorSettings, agent: &Agent) -> Option<Place> {
-    let path = settings.program(agent)?;
-    let root = settings.ocf_folders().ocf_root_for(&path)?.to_owned();
-    Some(Place { path, root })
-}
-
-/// The program that runs an agent for a call.
-pub(super) fn program(settings: &ExecutorSettings, call: &AgentCall, place: Place) -> Program {
+/// The program that runs an action of an agent for a call.
+pub(super) fn program(settings: &ExecutorSettings, call: &AgentCall, action: &str, file: &AgentFile) -> Program {
+    // Most systems run no programs from the run directory.
+    let (path, arguments) = match file.path.to_str().filter(|_| settings.is_own_agent(&file.path)) {
+        Some(script) => (SHELL.into(), vec![script.to_owned(), action.to_owned()]),
+        None => (file.path.clone(), vec![action.to_owned()]),
+    };
     Program {
-        environment: environment::of_call(settings, call, &place.root),
-        path: place.path,
-        arguments: vec![call.action.clone()],
+        environment: environment::of_call(settings, call, &file.ocf_root.clone().unwrap_or_default()),
+        path,
+        arguments,
         input: String::new(),
         grace: settings.grace,
     }

@@ -18,6 +18,7 @@ use rustix::process::Pid;
 use serde::{Deserialize, Serialize};
 use tokio::io::AsyncWriteExt as _;
 use tokio::process::Child;
+use tokio::task::spawn_blocking;
 use tokio::time::timeout;
 
 use super::call_limits::CallLimits;
@@ -145,6 +146,12 @@ impl Program {
             let _ = timeout(DRAIN, async { tokio::join!(stdout.read_to_end(), stderr.read_to_end()) }).await;
         }
         let output = Output { stdout: stdout.into_text(origin), stderr: stderr.into_text(origin) };
+        if matches!(ended, Ok(Ok(status)) if status.code().is_some_and(|code| launch::CANNOT_RUN.contains(&code))) {
+            let path = self.path.clone();
+            if let Ok(Ok(Err(error))) = timeout(LAST_WAIT, spawn_blocking(move || launch::check_runnable(&path))).await {
+                return ProgramResult::not_started(self.path.display(), &error);
+            }
+        }
         match ended {
             Err((end, unfinished)) => ProgramResult::Ended(end, output, unfinished),
             Ok(Err(error)) => ProgramResult::Refused(format!("{} was lost: {error}", self.path.display())),

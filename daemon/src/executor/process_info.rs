@@ -39,6 +39,8 @@ impl Variables {
 pub(super) struct ProcessInfo {
     /// It has ended, but its parent has not noticed yet.
     pub(super) is_dead: bool,
+    /// It uses the processor or a disk, or waits for its turn to do so.
+    pub(super) is_working: bool,
     /// The number of its parent, or of the process that took it over.
     pub(super) parent: i32,
     /// The number of its process group.
@@ -64,6 +66,12 @@ impl ProcessInfo {
     /// The numbers of all processes.
     pub(super) fn ids() -> impl Iterator<Item = i32> {
         fs::read_dir("/proc").into_iter().flatten().filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok())
+    }
+
+    /// The processes that the main thread of a process has started. There are none if it has ended.
+    pub(super) fn children(process: i32) -> Vec<i32> {
+        let list = fs::read_to_string(format!("/proc/{process}/task/{process}/children")).unwrap_or_default();
+        list.split_whitespace().filter_map(|child| child.parse().ok()).collect()
     }
 
     /// Reads it for the calling thread.
@@ -102,6 +110,7 @@ impl ProcessInfo {
         let is_dead = matches!(*fields.first()?, "Z" | "X");
         Some(Self {
             is_dead,
+            is_working: matches!(*fields.first()?, "R" | "D"),
             parent: fields.get(1)?.parse().ok()?,
             group: fields.get(2)?.parse().ok()?,
             session: fields.get(3)?.parse().ok()?,

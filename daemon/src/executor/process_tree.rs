@@ -76,6 +76,18 @@ impl Process {
         ProcessInfo::of(self.process).is_some_and(|info| info.started <= self.started && !info.is_dead)
     }
 
+    /// Whether it or one of its descendants uses the processor or a disk at this moment.
+    pub(super) fn is_working(self) -> bool {
+        let mut unseen = vec![self.process];
+        while let Some(process) = unseen.pop() {
+            if ProcessInfo::of(process).is_some_and(|info| info.is_working) {
+                return true;
+            }
+            unseen.extend(ProcessInfo::children(process));
+        }
+        false
+    }
+
     /// Its command line and its number.
     pub(super) fn description(self) -> Option<Unfinished> {
         let words = ProcessInfo::command_line(self.process);

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf, absolute};
 use std::sync::OnceLock;
 use std::time::Duration;
 
+use pengine_control::DEFAULT_SOCKET;
 use pengine_host::agents::{self, AgentFolders};
 use rustix::process::geteuid;
 
@@ -14,7 +15,7 @@ use crate::core::{Agent, AgentClass};
 /// Where agents are, and how they run.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExecutorSettings {
-    /// How many agents run at once. Running fence agents don't count.
+    /// How many monitors run at once, and how many other agents. Fence agents don't count.
     pub most_at_once: usize,
     /// How long an agent may take to end after its timeout.
     pub grace: Duration,
@@ -28,6 +29,8 @@ pub struct ExecutorSettings {
     pub search_path: Vec<PathBuf>,
     /// The folder of the tools that agents call, such as `crm_attribute`. It comes before the search path.
     pub tools: Option<PathBuf>,
+    /// The root among [`Self::ocf_roots`] that has our own agents, and the copy of it that calls use.
+    pub own_agents: Option<(PathBuf, PathBuf)>,
     /// The agents' state folder. Only this daemon uses it. It is emptied after a reboot.
     pub state: PathBuf,
     /// Agents keep all their state there. Otherwise they keep most of it in the system's folders.
@@ -62,6 +65,7 @@ impl ExecutorSettings {
             legacy_directory: usual.heartbeat.pop().unwrap_or_default(),
             search_path: search_path(usual.programs),
             tools: None,
+            own_agents: None,
             state,
             private: !geteuid().is_root(),
             socket,
@@ -85,12 +89,26 @@ impl ExecutorSettings {
     pub(crate) fn prepare(state: &Path, socket: &Path, first_roots: &[PathBuf]) -> io::Result<Self> {
         // Agents run in another folder, so they need absolute paths.
         let state = absolute(state)?;
-        let (tools, own_agents) = (state.join("tools"), state.join("ocf"));
-        crate::tools::install(&tools)?;
-        super::write_own_agents(&own_agents)?;
         let usual = Self::of_daemon(&state, absolute(socket)?);
+        // People use those in the state folder. Calls must outlast its disk, so they get copies in the machine's run directory. Any other
+        // folder of a socket may be open to other users.
+        let for_calls = Path::new(DEFAULT_SOCKET).parent().filter(|_| socket == Path::new(DEFAULT_SOCKET)).unwrap_or(&state);
+        for folder in [&state, for_calls] {
+            crate::tools::install(&folder.join("tools"))?;
+            super::write_own_agents(&folder.join("ocf"))?;
+        }
         let first_roots: Vec<PathBuf> = first_roots.iter().map(absolute).collect::<Result<_, _>>()?;
-        Ok(Self { ocf_roots: [first_roots, usual.ocf_roots.clone(), vec![own_agents]].concat(), tools: Some(tools), ..usual })
+        Ok(Self {
+            ocf_roots: [first_roots, usual.ocf_roots.clone(), vec![state.join("ocf")]].concat(),
+            tools: Some(for_calls.join("tools")),
+            own_agents: Some((state.join("ocf"), for_calls.join("ocf"))),
+            ..usual
+        })
+    }
+
+    /// Whether a file is the copy of one of our own agents.
+    pub(super) fn is_own_agent(&self, file: &Path) -> bool {
+        self.own_agents.as_ref().is_some_and(|(_, copy)| file.starts_with(copy))
     }
 
     /// The `PATH` of agents.
@@ -119,7 +137,10 @@ impl ExecutorSettings {
     /// The folders of OCF agents alone. Each call needs them several times.
     pub(super) fn ocf_folders(&self) -> AgentFolders {
         let mut folders = AgentFolders::default();
-        folders.ocf_roots.clone_from(&self.ocf_roots);
+        for root in &self.ocf_roots {
+            let copy = self.own_agents.as_ref().filter(|(stored, _)| stored == root).map(|(_, copy)| copy);
+            folders.ocf_roots.push(copy.unwrap_or(root).clone());
+        }
         folders
     }
 }

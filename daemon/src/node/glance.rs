@@ -5,8 +5,11 @@ use tokio::sync::{mpsc, oneshot};
 use super::Node;
 use crate::core::{Core, Now};
 
-/// A function that reads the node.
-pub type Glance = Box<dyn FnOnce(&dyn Node, Now) + Send>;
+/// A function that asks the node.
+pub type Glance = Box<dyn FnOnce(&mut dyn Node, Now) + Send>;
+
+/// How many may wait. The event loop takes them all after each batch of events.
+const MAX_WAITING: usize = 64;
 
 /// Sends such functions to the event loop.
 #[derive(Debug, Clone)]
@@ -15,7 +18,7 @@ pub(crate) struct Glances(mpsc::Sender<Glance>);
 impl Glances {
     /// The sender, and the receiver for the event loop.
     pub(crate) fn new() -> (Self, mpsc::Receiver<Glance>) {
-        let (sender, receiver) = mpsc::channel(1);
+        let (sender, receiver) = mpsc::channel(MAX_WAITING);
         (Self(sender), receiver)
     }
 
@@ -27,7 +30,7 @@ impl Glances {
     /// What a function finds on any node. None if the daemon is ending.
     pub(crate) async fn read_node<T: Send + 'static>(
         &self,
-        find: impl FnOnce(&dyn Node, Now) -> T + Send + 'static,
+        find: impl FnOnce(&mut dyn Node, Now) -> T + Send + 'static,
     ) -> Option<T> {
         let (answer, found) = oneshot::channel();
         self.0.send(Box::new(move |node, now| drop(answer.send(find(node, now))))).await.ok()?;

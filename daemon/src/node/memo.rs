@@ -54,8 +54,38 @@ pub struct AcceptedUpdate {
 pub enum MemoEntry {
     /// It replaces all earlier entries.
     Snapshot(Box<Memo>),
-    /// The changes of the node, and all accepted updates if these have changed.
-    Changes(Vec<NodeNote>, Option<Vec<AcceptedUpdate>>),
+    /// The changes of the node, and those of its accepted updates.
+    Changes(Vec<NodeNote>, Option<UpdateChanges>),
+}
+
+/// How the list of accepted updates has changed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(untagged)]
+pub enum UpdateChanges {
+    /// The whole list, as version 0.1.3 has stored it.
+    All(Vec<AcceptedUpdate>),
+    /// The places of those that have left the list, in their order, and those that follow the rest.
+    Some { removed: Vec<usize>, added: Vec<AcceptedUpdate> },
+}
+
+impl UpdateChanges {
+    /// None if the lists are the same.
+    pub(super) fn between(old: &[AcceptedUpdate], new: &[AcceptedUpdate]) -> Option<Self> {
+        let mut rest = new.iter().peekable();
+        let removed = Vec::from_iter((0..old.len()).filter(|&place| rest.next_if_eq(&&old[place]).is_none()));
+        let added = Vec::from_iter(rest.cloned());
+        (!removed.is_empty() || !added.is_empty()).then_some(Self::Some { removed, added })
+    }
+
+    fn apply(self, updates: Vec<AcceptedUpdate>) -> Vec<AcceptedUpdate> {
+        match self {
+            Self::All(all) => all,
+            Self::Some { removed, added } => {
+                let kept = updates.into_iter().enumerate().filter(|(place, _)| removed.binary_search(place).is_err());
+                kept.map(|(_, update)| update).chain(added).collect()
+            }
+        }
+    }
 }
 
 impl Memo {
@@ -67,7 +97,9 @@ impl Memo {
                 MemoEntry::Snapshot(snapshot) => (memo, notes) = (*snapshot, Vec::new()),
                 MemoEntry::Changes(further, accepted) => {
                     notes.extend(further);
-                    memo.accepted = accepted.unwrap_or(memo.accepted);
+                    if let Some(changes) = accepted {
+                        memo.accepted = changes.apply(memo.accepted);
+                    }
                 }
             }
         }

@@ -1,6 +1,6 @@
 //! Keeps the memo up to date. An event adds only what it has changed about this node.
 
-use super::memo::{AcceptedUpdate, KnownTickets, Memo, MemoEntry};
+use super::memo::{AcceptedUpdate, KnownTickets, Memo, MemoEntry, UpdateChanges};
 use crate::core::{Document, NodeMemo, NodeNote, Now, OlderMemo, Progress, Settings, SharedChange, SharedState, StateChange};
 use crate::worker::{Worker, WorkerEffect};
 
@@ -21,7 +21,8 @@ pub(crate) struct MemoWriter {
     stage: Stage,
     notes: Vec<NodeNote>,
     progress: Progress,
-    has_other_updates: bool,
+    /// The accepted updates as the last entry has left them, if they have changed since.
+    written_updates: Option<Vec<AcceptedUpdate>>,
     needs_snapshot: bool,
 }
 
@@ -34,7 +35,7 @@ impl MemoWriter {
             stage: Stage::Starting,
             notes: Vec::new(),
             progress: Progress::default(),
-            has_other_updates: false,
+            written_updates: None,
             needs_snapshot: false,
         }
     }
@@ -116,8 +117,8 @@ impl MemoWriter {
             self.notes.push(NodeNote::Progress(progress));
         }
         self.needs_snapshot |= (&tickets, is_start_state_due) != (&self.memo.tickets, self.memo.is_start_state_due);
-        self.has_other_updates |= accepted != self.memo.accepted;
-        (self.memo.tickets, self.memo.is_start_state_due, self.memo.accepted) = (tickets, is_start_state_due, accepted);
+        self.written_updates.get_or_insert(std::mem::replace(&mut self.memo.accepted, accepted));
+        (self.memo.tickets, self.memo.is_start_state_due) = (tickets, is_start_state_due);
     }
 
     /// The node has left in order or was fenced, so the next daemon begins anew.
@@ -135,7 +136,7 @@ impl MemoWriter {
     ) -> Option<MemoEntry> {
         let (work, notes) = (worker.take_notes(), std::mem::take(&mut self.notes));
         let is_whole = std::mem::take(&mut self.needs_snapshot) || wants_snapshot;
-        let accepted = std::mem::take(&mut self.has_other_updates).then(|| self.memo.accepted.clone());
+        let accepted = self.written_updates.take().and_then(|written| UpdateChanges::between(&written, &self.memo.accepted));
         if self.stage == Stage::Inheriting {
             work.iter().for_each(|note| self.memo.state.work.apply(note.clone()));
         }

@@ -26,9 +26,19 @@ pub use glance::Glance;
 pub(crate) use glance::Glances;
 pub(crate) use memo::KnownTickets;
 #[doc(hidden)]
-pub use memo::{AcceptedUpdate, Memo, MemoEntry};
+pub use memo::{AcceptedUpdate, Memo, MemoEntry, UpdateChanges};
 pub(crate) use memo_writer::MemoWriter;
 pub use shutdown_timeout::ShutdownTimeout;
+
+/// The disks that sbd watches on a machine.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SbdDisks {
+    /// No sbd runs, or it has no disks.
+    None,
+    /// With their timeouts, if the header could be read.
+    Watched(Option<SbdTimes>),
+}
 
 /// An event for a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -152,9 +162,9 @@ pub trait Node: Send {
     /// Whether other nodes can rely on this one.
     fn reliability(&self, now: Now) -> Reliability;
 
-    /// Tells the node that sbd with disks runs on its machine. Must be called before the first event.
+    /// Tells the node whether sbd with disks runs on its machine. Must be called before the first event.
     #[doc(hidden)]
-    fn note_sbd_disks(&mut self, _times: Option<SbdTimes>) {}
+    fn note_sbd_disks(&mut self, _disks: SbdDisks) {}
 
     /// For how long sbd may keep the machine running, if nothing else happens.
     #[doc(hidden)]
@@ -201,7 +211,7 @@ pub trait Node: Send {
 
     /// Whether a load balancer may send clients to this node.
     #[doc(hidden)]
-    fn serves(&self, _: &Service, _: Now) -> Result<(), Unavailable> {
+    fn serves(&mut self, _: &Service, _: Now) -> Result<(), Unavailable> {
         Err(Unavailable::Unsure)
     }
 
@@ -248,8 +258,8 @@ impl Node for Box<dyn Node> {
         self.as_ref().reliability(now)
     }
 
-    fn note_sbd_disks(&mut self, times: Option<SbdTimes>) {
-        self.as_mut().note_sbd_disks(times);
+    fn note_sbd_disks(&mut self, disks: SbdDisks) {
+        self.as_mut().note_sbd_disks(disks);
     }
 
     fn fitness_for_sbd(&self, now: Now) -> Duration {
@@ -292,8 +302,8 @@ impl Node for Box<dyn Node> {
         self.as_ref().coordinating_core()
     }
 
-    fn serves(&self, service: &Service, now: Now) -> Result<(), Unavailable> {
-        self.as_ref().serves(service, now)
+    fn serves(&mut self, service: &Service, now: Now) -> Result<(), Unavailable> {
+        self.as_mut().serves(service, now)
     }
 
     fn handle(&mut self, now: Now, event: NodeEvent) -> Vec<NodeEffect> {

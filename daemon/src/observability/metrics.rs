@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 use std::convert::Infallible;
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::sync::{Arc, Weak};
 use std::time::Duration;
 
 use http_body_util::Full;
@@ -17,10 +18,12 @@ use pengine_control::Reply;
 use pengine_controller::worker::{Service, Unavailable};
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
+use tokio::time::{Instant, sleep};
 use tracing::{debug, warn};
 
 use crate::inbox::Inbox;
 use crate::node::Glances;
+use crate::open_files;
 
 /// The content type that Prometheus expects.
 const TEXT: &str = "text/plain; version=0.0.4; charset=utf-8";
@@ -28,8 +31,46 @@ const TEXT: &str = "text/plain; version=0.0.4; charset=utf-8";
 /// How long to wait after the system refused a connection.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// How many connections may be open. Each user of the machine can connect, and agents need file descriptors, too.
-const MAX_CONNECTIONS: usize = 32;
+/// There may be one connection for so many files of the daemon's limit. Anybody can connect, and agents need files, too.
+const FILES_OF_CONNECTION: u64 = 32;
+
+/// For how long a connection may be idle before it has to make room for a new one. A new one is idle until its request is read.
+const IDLE_TIME: Duration = Duration::from_millis(250);
+
+/// How often a health check asks again while the node gets its lease, and how often a full listener looks for room.
+const RETRY_INTERVAL: Duration = Duration::from_millis(10);
+
+/// An open connection.
+#[derive(Debug)]
+struct Open {
+    task: JoinHandle<()>,
+    accepted: Instant,
+    /// It has a further owner while a request waits for the node.
+    request: Weak<()>,
+}
+
+impl Open {
+    fn is_idle(&self) -> bool {
+        self.request.strong_count() < 2 && self.accepted.elapsed() >= IDLE_TIME
+    }
+}
+
+/// Waits until there is room for one more connection. Idle ones can't keep a load balancer out, and no request loses its answer.
+async fn make_room(open: &mut VecDeque<Open>, most: usize) {
+    loop {
+        open.retain(|connection| !connection.task.is_finished());
+        if open.len() < most {
+            return;
+        }
+        // This also lets connections read their requests that have arrived while the daemon stood still.
+        sleep(RETRY_INTERVAL).await;
+        if let Some(oldest) = open.iter().position(Open::is_idle).and_then(|place| open.remove(place)) {
+            oldest.task.abort();
+            // It ends as cancelled, unless it was done anyway.
+            let _ = oldest.task.await;
+        }
+    }
+}
 
 /// Listens for programs that collect metrics.
 #[derive(Debug)]
@@ -71,34 +112,37 @@ impl Metrics {
 
     /// The same with a node that answers health checks.
     pub(crate) async fn serve_with(self, inbox: Inbox, glances: Glances) {
-        let mut open = VecDeque::<JoinHandle<()>>::new();
+        let (mut open, most) = (VecDeque::new(), open_files::one_in(FILES_OF_CONNECTION));
         loop {
             match self.listener.accept().await {
                 Ok((stream, _)) => {
-                    open.retain(|connection| !connection.is_finished());
-                    // The oldest one makes room, so that idle connections can't keep a collector out.
-                    if open.len() >= MAX_CONNECTIONS
-                        && let Some(oldest) = open.pop_front()
-                    {
-                        oldest.abort();
-                        let _ = oldest.await;
-                    }
-                    let (inbox, glances) = (inbox.clone(), glances.clone());
-                    let service = service_fn(move |request| answer(inbox.clone(), glances.clone(), request));
+                    make_room(&mut open, most).await;
+                    let (inbox, glances, mark) = (inbox.clone(), glances.clone(), Arc::new(()));
+                    let request = Arc::downgrade(&mark);
+                    let service = service_fn(move |request| {
+                        let (answer, mark) = (answer(inbox.clone(), glances.clone(), request), mark.clone());
+                        async move {
+                            let _mark = mark;
+                            answer.await
+                        }
+                    });
                     let connection = http1::Builder::new()
                         // A connection ends after its first answer, or if a header takes too long.
                         .timer(TokioTimer::new())
                         .keep_alive(false)
+                        // Some checkers close their sending side after the request.
+                        .half_close(true)
                         .serve_connection(TokioIo::new(stream), service);
-                    open.push_back(tokio::spawn(async move {
+                    let task = tokio::spawn(async move {
                         if let Err(error) = connection.await {
                             debug!("a connection for metrics broke: {error}");
                         }
-                    }));
+                    });
+                    open.push_back(Open { task, accepted: Instant::now(), request });
                 }
                 Err(error) => {
                     warn!("a connection for metrics can't be accepted: {error}");
-                    tokio::time::sleep(PAUSE).await;
+                    sleep(PAUSE).await;
                 }
             }
         }
@@ -111,9 +155,13 @@ async fn health_check(glances: &Glances, path: &str) -> (StatusCode, String) {
         return (StatusCode::NOT_FOUND, "there are only /metrics, /active/RESOURCE and /primary/RESOURCE\n".to_owned());
     };
     let service = Service { resource: resource.to_owned(), needs_primary: kind == "/primary" };
-    match glances.read_node(move |node, now| node.serves(&service, now)).await.unwrap_or(Err(Unavailable::Unsure)) {
-        Ok(()) => (StatusCode::OK, "yes\n".to_owned()),
-        Err(reason) => (StatusCode::SERVICE_UNAVAILABLE, format!("no: {reason}\n")),
+    loop {
+        let service = service.clone();
+        match glances.read_node(move |node, now| node.serves(&service, now)).await.unwrap_or(Err(Unavailable::Unsure)) {
+            Ok(()) => return (StatusCode::OK, "yes\n".to_owned()),
+            Err(Unavailable::Unconfirmed) => sleep(RETRY_INTERVAL).await,
+            Err(reason) => return (StatusCode::SERVICE_UNAVAILABLE, format!("no: {reason}\n")),
+        }
     }
 }
 
@@ -172,12 +220,26 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn a_checker_that_closes_its_sending_side_gets_its_answer() {
+        let metrics = Metrics::bind(0).await.unwrap();
+        let mut stream = TcpStream::connect(metrics.address().unwrap()).await.unwrap();
+        stream.write_all(b"GET /active/web HTTP/1.0\r\n\r\n").await.unwrap();
+        stream.shutdown().await.unwrap();
+        let (glances, mut asked) = Glances::new();
+        tokio::spawn(metrics.serve_with(Inbox::new().0, glances));
+        drop(asked.recv().await);
+        let mut answer = String::new();
+        stream.read_to_string(&mut answer).await.unwrap();
+        assert!(answer.contains(" 503 "), "{answer}");
+    }
+
+    #[tokio::test]
     async fn idle_connections_make_room_for_new_ones() {
         let metrics = Metrics::bind(0).await.unwrap();
         let address = metrics.address().unwrap();
         tokio::spawn(metrics.serve(Inbox::new().0));
         let mut idle = Vec::new();
-        for _ in 0..MAX_CONNECTIONS {
+        for _ in 0..open_files::one_in(FILES_OF_CONNECTION) {
             idle.push(TcpStream::connect(address).await.unwrap());
         }
         assert!(ask(address, "GET /").await.starts_with("HTTP/1.1 404 "));

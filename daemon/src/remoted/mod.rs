@@ -138,6 +138,7 @@ async fn serve(cli: &Cli) -> Result<(), StartError> {
     Key::read(key.present().await).await?;
 
     let _lock = Lock::take(&cli.state_dir)?;
+    crate::open_files::raise();
     let listener = Listener::bind(addresses, port, key).map_err(|error| StartError::Port(port, error))?;
     // A remote daemon publishes no events.
     let (inbox, receiver) = Inbox::with_backlog(1);

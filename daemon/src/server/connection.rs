@@ -22,6 +22,7 @@ use super::access::{Access, Peer, Policy};
 use super::lines::{Line, Lines};
 use super::secrets::{Masking, request_masked};
 use super::sender::{Sender, unknown_user};
+use super::watchers::Watchers;
 use crate::core::RequestSource;
 use crate::disk::saved_configurations;
 use crate::inbox::Inbox;
@@ -48,6 +49,8 @@ pub(super) struct Connection {
     pub(super) evidence: Option<Arc<crate::disk::EvidenceStore>>,
     pub(super) other_nodes: Option<Arc<dyn InputSource>>,
     pub(super) directories: Option<Arc<Directories>>,
+    /// None for ordinary users, whose connections are limited anyway.
+    pub(super) followers: Option<Arc<Watchers>>,
     /// Closes when the server ends.
     pub(super) closing: watch::Receiver<()>,
 }
@@ -73,6 +76,7 @@ impl Connection {
 
     /// Answers requests, one after the other.
     pub(super) async fn answer(&mut self, stream: UnixStream, sender: &Sender) -> io::Result<()> {
+        let process = stream.peer_cred()?.pid();
         let (input, mut output) = stream.into_split();
         let mut lines = Lines::new(input, LONGEST_LINE);
         loop {
@@ -106,7 +110,7 @@ impl Connection {
                     }
                     continue;
                 }
-                Ok((source, request)) => self.request(source, request).await,
+                Ok((source, request)) => request_for_process(&self.inbox, process, source, request).await,
             };
             send_line(&mut output, line_of_reply(reply)?.into()).await?;
         }
@@ -160,16 +164,24 @@ impl Connection {
     /// Sends all events from now on, until the follower disconnects or is too slow.
     async fn send_events(&mut self, lines: &mut Lines<OwnedReadHalf>, output: &mut OwnedWriteHalf) -> io::Result<()> {
         let mut events = self.inbox.follow();
+        let mut displaced = self.followers.as_deref().map(Watchers::admit);
         send(output, &Reply::Following).await?;
         loop {
             let event = tokio::select! {
                 event = events.recv() => event,
                 hung_up = lines.end() => return hung_up,
+                Some(_) = async { Some(displaced.as_mut()?.await) } => {
+                    let text = "too many programs follow the events on this node, and this is the oldest; connect again".to_owned();
+                    return send(output, &last_warning(text)).await;
+                }
                 _ = self.closing.changed() => break,
             };
             match event {
                 Ok(event) => send(output, &event).await?,
-                Err(broadcast::error::RecvError::Lagged(missed)) => return send(output, &too_slow(missed)).await,
+                Err(broadcast::error::RecvError::Lagged(missed)) => {
+                    let text = format!("you read too slowly and missed {missed} events; connect again");
+                    return send(output, &last_warning(text)).await;
+                }
                 Err(broadcast::error::RecvError::Closed) => return Ok(()),
             }
         }
@@ -178,6 +190,13 @@ impl Connection {
         }
         Ok(())
     }
+}
+
+/// Asks the node for a process. If that is an agent's tool, the agent isn't blamed for the wait (EXEC-39). Other requests may wait for
+/// further agents, such as a fencing does, and then the agent has chosen that.
+pub(super) async fn request_for_process(inbox: &Inbox, process: Option<i32>, source: RequestSource, request: Request) -> Reply {
+    let is_our_delay = matches!(request, Request::Agent(_) | Request::Status | Request::Cib { .. });
+    inbox.tool_waits().measure(process.filter(|_| is_our_delay), request_masked(inbox, source, request)).await
 }
 
 fn asks_for_files(request: &ExtendedRequest) -> bool {
@@ -222,9 +241,8 @@ async fn send_line(output: &mut OwnedWriteHalf, mut line: Vec<u8>) -> io::Result
     timeout(SEND_TIME, output.write_all(&line)).await?
 }
 
-/// The last event for a follower that is too slow.
-fn too_slow(missed: u64) -> ClusterEvent {
+/// The last event for a follower that is disconnected.
+fn last_warning(text: String) -> ClusterEvent {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    let text = format!("you read too slowly and missed {missed} events; connect again");
     ClusterEvent { at: i64::try_from(since.as_secs()).unwrap_or(i64::MAX), what: Happening::Warning { text } }
 }

@@ -11,6 +11,7 @@ mod released_lines;
 mod secrets;
 mod sender;
 mod socket;
+mod watchers;
 
 use std::future::Future;
 use std::io;
@@ -30,6 +31,7 @@ use access::Policy;
 use connection::Connection;
 use places::Places;
 use socket::Socket;
+use watchers::Watchers;
 
 pub use access::NoSuchGroup;
 pub(crate) use pacemaker::{Ending, FAREWELL_ARGUMENT, OWN_MARK, PacemakerSockets, SbdLink};
@@ -41,6 +43,9 @@ pub use socket::BindError;
 
 /// How many connections root and the daemon's own user may have at once. Further ones wait, because they may be those of agents.
 const MAX_PRIVILEGED: usize = 256;
+
+/// How many of these may follow the events.
+const MAX_FOLLOWERS: usize = 192;
 
 /// How many connections all ordinary users may have together, and each of them. The daemon needs its other file descriptors for agents.
 const MAX_OF_OTHERS: (usize, usize) = (256, 64);
@@ -133,6 +138,7 @@ impl Server {
     /// Answers until `stop` is done. Then the socket is removed.
     pub async fn serve(self, inbox: Inbox, stop: impl Future<Output = ()>) {
         let permits = Arc::new(Semaphore::new(MAX_PRIVILEGED));
+        let followers = Arc::new(Watchers::new(MAX_FOLLOWERS));
         let (closing, closed) = watch::channel(());
         let (mut connections, mut refused, mut places) =
             (JoinSet::new(), JoinSet::new(), Places::new(MAX_OF_OTHERS.0, MAX_OF_OTHERS.1));
@@ -159,6 +165,7 @@ impl Server {
                                 evidence: self.evidence.clone(),
                                 other_nodes: self.other_nodes.clone(),
                                 directories: self.directories.clone(),
+                                followers: self.policy.is_privileged(user).then(|| followers.clone()),
                                 closing: closed.clone(),
                             };
                             let policy = self.policy.clone();

@@ -113,7 +113,7 @@ impl Peer {
         let (closing, closed) = watch::channel(());
         let sender = Sender { access, user: "eve".to_owned(), limited: None };
         tokio::spawn(async move {
-            Connection { inbox, store: None, evidence: None, other_nodes, directories: None, closing: closed }
+            Connection { inbox, store: None, evidence: None, other_nodes, directories: None, followers: None, closing: closed }
                 .answer(theirs, &sender)
                 .await
         });

@@ -468,7 +468,7 @@ fn maintenance_begins_although_a_restart_waits_for_fencing() {
     let configuration = |path: u8, more: &str| {
         format!(
             "primitive power stonith:fence_power params pcmk_host_check=none\nprimitive web Dummy params path={path}\n\
-             location home web 50: {}\n{more}",
+             location home web 50: {}\nproperty no-quorum-policy=freeze {more}",
             name(1)
         )
     };
@@ -479,7 +479,7 @@ fn maintenance_begins_although_a_restart_waits_for_fencing() {
     world.change(1, replacement(&configuration(2, "")));
     world.run_for(5_000);
     let mut trial = Trial { world, chance: Rng::with_seed(0), services: Vec::new(), stickiness: 0 };
-    let forecast = trial.forecast(1, &replacement(&configuration(2, "property maintenance-mode=true"))).unwrap();
+    let forecast = trial.forecast(1, &replacement(&configuration(2, "maintenance-mode=true"))).unwrap();
     assert!(forecast.problems.iter().any(|problem| problem.text.starts_with("web should restart")), "{forecast:#?}");
     assert_eq!(forecast.miss, None);
 }

@@ -79,10 +79,12 @@ async fn an_agent_ended_by_a_signal_is_an_error() {
     let mut bench = Bench::new();
     let result = bench.run(&agent(&bench, "kill -9 $$"), "monitor").await;
     assert_eq!((result.end, result.exit_status, result.reason.as_str()), (CallEnd::Error, 1, "the agent died of signal 9"));
-    bench.script("ocf/resource.d/test/Agent", "\u{7f}ELF\n");
-    let result = bench.run(&Resource::new("it", "ocf:test:Agent"), "monitor").await;
-    assert_eq!(result.end, CallEnd::Error, "{result:?}");
-    assert!(result.reason.contains("can't be run"), "{result:?}");
+    for damaged in ["\u{7f}ELF\n", ""] {
+        bench.script("ocf/resource.d/test/Agent", damaged);
+        let result = bench.run(&Resource::new("it", "ocf:test:Agent"), "monitor").await;
+        assert_eq!(result.end, CallEnd::Error, "{result:?}");
+        assert!(result.reason.contains("can't be run"), "{result:?}");
+    }
 }
 
 #[test]
@@ -92,7 +94,7 @@ async fn so_many_run_at_once_and_the_others_wait() {
     let body = "echo x >in.$$; while [ $(ls out in.* 2>/dev/null | wc -l) -lt 2 ]; do sleep 0.01; done
         [ $(ls in.* | wc -l) -le 2 ] || exit 1; touch out; sleep 0.05; rm in.$$";
     let resource = agent(&bench, body);
-    let calls: Vec<_> = (0..6).map(|_| bench.begin(&resource, "monitor")).collect();
+    let calls: Vec<_> = (0..6).map(|_| bench.begin(&resource, "start")).collect();
     let mut waited = Vec::new();
     for call in calls {
         let result = bench.end(call).await;
@@ -130,12 +132,12 @@ async fn calls_are_cancelled_whether_they_run_or_wait() {
     let mut bench = Bench::with(|settings| settings.most_at_once = 1);
     let endless = agent(&bench, "echo $$ >running; while :; do sleep 0.01; done");
     let running = bench.begin(&endless, "start");
-    let waiting = bench.begin(&endless, "monitor");
+    let waiting = bench.begin(&endless, "promote");
     let file = bench.path("running");
     eventually("the first one runs", || fs::read_to_string(&file).is_ok_and(|pid| pid.ends_with('\n'))).await;
     bench.cancel(waiting);
     let result = bench.end(waiting).await;
-    assert_eq!((result.end, result.reason.as_str(), result.exec_ms), (CallEnd::Cancelled, "monitor was cancelled", 0));
+    assert_eq!((result.end, result.reason.as_str(), result.exec_ms), (CallEnd::Cancelled, "promote was cancelled", 0));
     bench.cancel(running);
     let result = bench.end(running).await;
     assert_eq!((result.end, result.reason.as_str()), (CallEnd::Cancelled, "start was cancelled"));
@@ -185,9 +187,9 @@ async fn an_agent_that_may_not_be_run_has_no_permission() {
 #[test]
 async fn waiting_for_a_place_does_not_count_for_the_timeout() {
     let mut bench = Bench::with(|settings| settings.most_at_once = 1);
-    let resource = agent(&bench, "[ $1 = monitor ] || sleep 1000");
+    let resource = agent(&bench, "[ $1 = promote ] || sleep 1000");
     let hung = [(); 3].map(|()| bench.begin(&resource, "start"));
-    let result = bench.expect(&resource.within(Duration::from_secs(5)), "monitor", 0).await;
+    let result = bench.expect(&resource.within(Duration::from_secs(5)), "promote", 0).await;
     assert!(result.queue_ms > 5000, "{result:?}");
     for call in hung {
         bench.cancel(call);

@@ -1,12 +1,13 @@
 //! `attrd_updater`: transient node attributes.
 
 use clap::Parser;
+use pengine::record::REPORTED_CAPACITY;
 use pengine_control::{AgentRequest, Dampening, ExtendedRequest, Lifetime};
 use pengine_host::duration::parse_duration_ms;
 
 use super::attribute_update::{WaitArgs, set_matching};
 use super::session::{Session, ToolError};
-use super::{CommonArgs, Tool};
+use super::{CommonArgs, OutputArgs, Tool, xml};
 
 /// Prints, sets or removes a transient node attribute, which lasts until the node restarts
 #[derive(Debug, Parser)]
@@ -45,6 +46,12 @@ pub(super) struct AttrdUpdater {
     /// Make it private: it is not part of the CIB
     #[arg(short, long)]
     private: bool,
+    /// Make a new attribute a capacity of the node
+    #[arg(short = 'z', long)]
+    utilization: bool,
+    /// Without effect: a node has one set of transient attributes
+    #[arg(short, long, value_name = "SET", hide = true)]
+    set: Option<String>,
     /// How long a change of a new attribute waits for further changes
     #[arg(short, long, value_name = "TIME", value_parser = parse_duration_ms)]
     delay: Option<u64>,
@@ -60,6 +67,8 @@ pub(super) struct AttrdUpdater {
     #[arg(short = 'q', hide = true)]
     quiet: bool,
     #[command(flatten)]
+    output: OutputArgs,
+    #[command(flatten)]
     common: CommonArgs,
     /// Without effect: some agents pass the time to wait without its option.
     #[arg(hide = true)]
@@ -67,6 +76,10 @@ pub(super) struct AttrdUpdater {
 }
 
 impl Tool for AttrdUpdater {
+    fn output(&self) -> Option<&OutputArgs> {
+        Some(&self.output)
+    }
+
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
         if self.refresh {
             session.extended(&ExtendedRequest::ReleaseAttributes)?;
@@ -84,7 +97,7 @@ impl Tool for AttrdUpdater {
         };
         if self.delete || value.is_some() {
             let node = session.named_node(self.node);
-            let lifetime = Lifetime::Reboot;
+            let (name, lifetime) = (if self.utilization { format!("{REPORTED_CAPACITY}{name}") } else { name }, Lifetime::Reboot);
             session.make_change(AgentRequest::SetAttribute { name, value, node, lifetime, private, dampening })?;
             return self.wait.wait(session);
         }
@@ -97,7 +110,14 @@ impl Tool for AttrdUpdater {
             session.make_change(AgentRequest::SetAttribute { name, value, node: Some(of), lifetime, private, dampening })?;
             return self.wait.wait(session);
         }
-        let line = |node: &str, value: &str| format!("name=\"{name}\" host=\"{node}\" value=\"{value}\"\n");
+        let is_xml = session.is_xml;
+        let line = |node: &str, value: &str| {
+            if is_xml {
+                xml::element("attribute", &[("name", &name), ("value", value), ("host", node)], "")
+            } else {
+                format!("name=\"{name}\" host=\"{node}\" value=\"{value}\"\n")
+            }
+        };
         let question = |node| AgentRequest::GetAttribute { name: name.clone(), node, lifetime: Some(Lifetime::Reboot) };
         let node = if self.all { None } else { Some(session.node(self.node)?) };
         if let Some(node) = &node

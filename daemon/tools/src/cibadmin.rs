@@ -92,6 +92,9 @@ pub(super) struct Cibadmin {
     /// Without effect: `score="score+=5"` always adds
     #[arg(long, hide = true)]
     score: bool,
+    /// Without effect: no change makes the daemon read the state again
+    #[arg(long, hide = true)]
+    update_status: bool,
     /// Without effect: all nodes have the same CIB
     #[arg(short = 'N', long, value_name = "NODE", hide = true)]
     node: Option<String>,

@@ -24,10 +24,10 @@ pub(super) struct CrmAttribute {
     #[arg(short, long, value_name = "NAME", alias = "attr-name")]
     name: Option<String>,
     /// Describe the cluster options
-    #[arg(long, value_name = "TYPE", value_parser = ["cluster"])]
+    #[arg(short = 'L', long, value_name = "TYPE", value_parser = ["cluster"])]
     list_options: Option<String>,
     /// Without effect: all options are listed, and `++` always adds
-    #[arg(long, hide = true, alias = "score")]
+    #[arg(short, long, hide = true, alias = "score")]
     all: bool,
     /// Set or remove all existing attributes of the node whose names match this regular expression
     #[arg(short = 'P', long, value_name = "PATTERN", conflicts_with_all = ["name", "promotion"])]

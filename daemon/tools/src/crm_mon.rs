@@ -34,7 +34,7 @@ struct Tool {
     /// Show no fencing (0), failed and pending fencing (1, the default), or all (2, 3)
     #[arg(short = 'm', long, value_name = "LEVEL", num_args = 0..=1, default_missing_value = "2", value_parser = 0..=3)]
     fence_history: Option<i64>,
-    #[arg(long, hide = true, action = ArgAction::Help)]
+    #[arg(long, aliases = super::HELP_OF_GROUPS, hide = true, action = ArgAction::Help)]
     help_all: (),
     /// Without effect
     #[arg(short = 'N', long, hide = true, aliases = ["text-fancy", "pending", "quiet"], short_aliases = ['j', 'Q'])]
@@ -54,7 +54,7 @@ struct ToolView {
 pub(super) fn run(words: &[OsString], environment: &Environment) -> ToolOutput {
     let tool = match Tool::try_parse_from(words) {
         Ok(tool) => Tool { environment: environment.clone(), ..tool },
-        Err(error) => return unparsed(&error),
+        Err(error) => return unparsed("crm_mon", &error),
     };
     let source = Source { socket: environment.socket.clone(), file: environment.cib_file.clone() };
     let show = || pengine_host::monitor::run(&tool, words, &source);

@@ -10,6 +10,6 @@ pub(super) fn run(words: &[OsString], environment: &Environment) -> ToolOutput {
             ToolOutput { status, out: xml::for_version(&out, installed::api()), err }
         }
         Ok((status, out, err)) => ToolOutput { status, out, err },
-        Err(error) => unparsed(&error),
+        Err(error) => unparsed("crm_simulate", &error),
     }
 }

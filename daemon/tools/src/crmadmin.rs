@@ -34,6 +34,12 @@ pub(super) struct Crmadmin {
     /// How long `--dc_lookup` waits for a coordinator [default: 30s]
     #[arg(short, long, value_name = "TIME")]
     timeout: Option<String>,
+    /// Print the nodes as commands of a shell that export each id under the node's name
+    #[arg(short = 'B', long)]
+    bash_export: bool,
+    /// Without effect: the name by which the tool introduces itself
+    #[arg(short, long, value_name = "NAME", hide = true)]
+    ipc_name: Option<String>,
     /// Print only names and states
     #[arg(short, long)]
     quiet: bool,
@@ -88,6 +94,7 @@ impl Crmadmin {
         let line = |NodeName { name, id, .. }: &NodeName| match (session.is_xml, self.quiet) {
             (true, _) => xml::element("node", &[("type", "member"), ("name", name), ("id", id)], ""),
             (false, true) => format!("{name}\n"),
+            (false, false) if self.bash_export => format!("export {name}={id}\n"),
             (false, false) => format!("cluster node: {name} ({id})\n"),
         };
         let lines: String = nodes.iter().map(line).collect();

@@ -34,6 +34,7 @@ mod pacemakerd;
 mod restart;
 mod session;
 mod stonith_admin;
+mod unsupported;
 mod xml;
 
 use std::ffi::OsString;
@@ -41,7 +42,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use clap::error::ErrorKind;
+use clap::error::{ContextKind, ErrorKind};
 use clap::{ArgAction, Args, Parser};
 use pengine_control::exit_status;
 use pengine_host::files::NewFile;
@@ -82,9 +83,30 @@ struct CommonArgs {
     /// Without effect
     #[arg(short = 'V', long, hide = true, action = ArgAction::Count)]
     verbose: u8,
-    #[arg(long, hide = true, action = ArgAction::Help)]
+    #[arg(long, aliases = HELP_OF_GROUPS, hide = true, action = ArgAction::Help)]
     help_all: (),
 }
+
+/// Pacemaker's tools have an option for the help on each group of options. Ours print the whole help.
+const HELP_OF_GROUPS: [&str; 17] = [
+    "help-additional",
+    "help-advanced",
+    "help-command",
+    "help-commands",
+    "help-data",
+    "help-definition",
+    "help-deprecated",
+    "help-display",
+    "help-fence",
+    "help-locations",
+    "help-modes",
+    "help-operation",
+    "help-output",
+    "help-queries",
+    "help-required",
+    "help-selections",
+    "help-xml",
+];
 
 /// The options of the tools that can print XML.
 #[derive(Debug, Clone, Default, Args)]
@@ -177,7 +199,11 @@ pub fn answer(words: &[OsString], environment: &Environment) -> Option<ToolOutpu
 }
 
 /// The output for a command line that is wrong, or asks for help or the version.
-fn unparsed(error: &clap::Error) -> ToolOutput {
+fn unparsed(tool: &str, error: &clap::Error) -> ToolOutput {
+    let unknown = error.get(ContextKind::InvalidArg).filter(|_| error.kind() == ErrorKind::UnknownArgument);
+    if let Some(err) = unknown.and_then(|option| unsupported::message(tool, &option.to_string())) {
+        return ToolOutput { status: exit_status::USAGE, err, ..ToolOutput::default() };
+    }
     match error.kind() {
         ErrorKind::DisplayVersion => ToolOutput { out: pacemakerd::version_line(), ..ToolOutput::default() },
         _ if error.use_stderr() => ToolOutput { status: exit_status::USAGE, err: error.to_string(), ..ToolOutput::default() },
@@ -188,7 +214,7 @@ fn unparsed(error: &clap::Error) -> ToolOutput {
 fn outcome<T: Tool>(words: &[OsString], environment: &Environment) -> ToolOutput {
     let tool = match T::try_parse_from(words) {
         Ok(tool) => tool,
-        Err(error) => return unparsed(&error),
+        Err(error) => return unparsed(T::command().get_name(), &error),
     };
     let name = T::command().get_name().to_owned();
     let OutputArgs { output_as, output_to } = tool.output().cloned().unwrap_or_default();

@@ -1,7 +1,8 @@
 //! Changes of a running cluster. The world compares each with its preview.
 
 use pengine::config::{
-    Config, ConfigBuilder, Fencing, Location, Node, Promotion, Resource, Score, Ticket, attribute, promote, promoted, secs, start,
+    Config, ConfigBuilder, Fencing, Location, NoQuorum, Node, Promotion, Resource, Score, Ticket, attribute, promote, promoted,
+    secs, start,
 };
 use pengine_controller::{Change, Controller, Error, Event};
 
@@ -282,8 +283,17 @@ fn lose_b(world: &mut World) {
 }
 
 #[test]
-fn a_restart_behind_a_failing_fencing_is_refused() {
+fn what_was_stopped_on_an_unfenced_node_goes_on() {
     let mut world = with_failing_fencing(three());
+    lose_b(&mut world);
+    world.cluster.apply(world.now, Change::restart("db")).unwrap();
+    let work = world.run_for(secs(100));
+    assert!(work.iter().any(|work| work == "start db on a") && work.iter().all(|work| !work.contains("web")), "{work:?}");
+}
+
+#[test]
+fn a_restart_behind_a_failing_fencing_is_refused() {
+    let mut world = with_failing_fencing(three().without_quorum(NoQuorum::Freeze));
     lose_b(&mut world);
     let error = world.cluster.apply(world.now, Change::restart("db")).unwrap_err().to_string();
     assert!(error.contains("waits for the fencing of b"), "{error}");

@@ -56,7 +56,8 @@ fn the_limits_hold() {
         world.tell(Event::members(NODES, true));
         std::iter::from_fn(|| world.cluster.poll_job()).count()
     };
-    assert_eq!([three(), three().max_jobs(4), three().max_jobs_per_node(2)].map(taken), [15, 4, 6]);
+    // These jobs are probes, which leave the last place free (EXEC-38).
+    assert_eq!([three(), three().max_jobs(4), three().max_jobs_per_node(3)].map(taken), [15, 3, 6]);
 }
 
 #[test]

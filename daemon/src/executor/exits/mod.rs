@@ -69,6 +69,11 @@ impl Exits {
         }
     }
 
+    /// Whether a process of a resource has exited since its last good monitor. The next monitor then begins a recovery.
+    pub(super) fn has_seen_exit(&self, resource: &str) -> bool {
+        self.resources().get(resource).is_some_and(|watch| watch.has_seen_exit.load(Ordering::Relaxed))
+    }
+
     /// Notes what a call has launched, or begins a watch if it has found its resource running.
     pub(super) fn after(&self, context: &Arc<Context>, call: &AgentCall, result: &CallResult) {
         let mut resources = self.resources();

@@ -1,6 +1,7 @@
 //! What a daemon and its runner tell each other, each in a line of JSON. Both are the same program, so these never meet another version.
 
 use std::io;
+use std::time::Duration;
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -12,6 +13,8 @@ use super::super::process::ProgramResult;
 pub(super) enum Order<Job> {
     Run(u64, Job),
     Cancel(u64),
+    /// The job has this much more time in all.
+    Extend(u64, Duration),
 }
 
 #[derive(Debug, Serialize, Deserialize)]

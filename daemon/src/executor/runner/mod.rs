@@ -42,6 +42,8 @@ const PIPES_VARIABLE: &str = "PENGINE_PIPES";
 pub(super) struct Runner {
     requests: mpsc::UnboundedSender<Request>,
     last_job: AtomicU64,
+    /// How many jobs have ended.
+    answers: AtomicU64,
     /// Has the runner killed, because a job is long overdue.
     hangs: Arc<Notify>,
 }
@@ -50,7 +52,7 @@ impl Runner {
     /// Starts a runner, and another one whenever that has ended. `program` understands [`ARGUMENT`].
     pub(super) fn start(program: PathBuf, pipes: PathBuf) -> Self {
         let (requests, receiver) = mpsc::unbounded_channel();
-        let runner = Self { requests, last_job: AtomicU64::new(0), hangs: Arc::default() };
+        let runner = Self { requests, last_job: AtomicU64::new(0), answers: AtomicU64::new(0), hangs: Arc::default() };
         tokio::spawn(supervision::supervise(program, pipes, receiver, runner.hangs.clone()));
         runner
     }
@@ -65,22 +67,45 @@ impl Runner {
         let answer = tokio::select! {
             biased;
             answer = &mut answer => answer,
+            Err(error) = self.pass_on_extra_time(id, limits) => return Err(error),
             end = limits.reached() => {
                 if end == CallEnd::Cancelled {
                     self.send(Request { line: line_of(&Order::<Job>::Cancel(id))?, answer: None });
                 }
-                match timeout(job.program.grace + 2 * LAST_WAIT, &mut answer).await {
-                    Ok(answer) => answer,
-                    Err(_) => {
+                match self.last_wait(job, &mut answer).await {
+                    Some(answer) => answer,
+                    None => {
                         self.hangs.notify_waiters();
                         answer.await
                     }
                 }
             }
         };
+        self.answers.fetch_add(1, Ordering::Relaxed);
         match answer {
             Ok(result) => Ok(result),
             Err(_) => Ok(Box::pin(after_death(job, sent_at, limits)).await?.ok_or(NotDone::NoRunner)),
+        }
+    }
+
+    async fn pass_on_extra_time(&self, id: u64, limits: &CallLimits) -> io::Result<()> {
+        let mut extra = limits.extra.clone();
+        while extra.changed().await.is_ok() {
+            self.send(Request { line: line_of(&Order::<Job>::Extend(id, *extra.borrow()))?, answer: None });
+        }
+        Ok(())
+    }
+
+    /// Waits for the answer to a job that is overdue. None if the runner hangs. A runner that still answers other jobs is only behind,
+    /// and killing it would make these fail.
+    async fn last_wait<T>(&self, job: &Job, answer: &mut (impl Future<Output = T> + Unpin)) -> Option<T> {
+        loop {
+            let answers = self.answers.load(Ordering::Relaxed);
+            match timeout(job.program.grace + 2 * LAST_WAIT, &mut *answer).await {
+                Ok(answer) => return Some(answer),
+                Err(_) if self.answers.load(Ordering::Relaxed) == answers => return None,
+                Err(_) => {}
+            }
         }
     }
 

@@ -52,27 +52,31 @@ pub(crate) fn serve() -> io::Result<()> {
 /// Returns when the daemon has ended.
 async fn take_orders(socket: UnixStream, daemon: Pid, jobs: &mut JoinSet<Answer>) -> io::Result<()> {
     let (orders, mut answers) = socket.into_split();
-    let (mut orders, mut cancels) = (BufReader::new(orders).lines(), HashMap::new());
+    let mut orders = BufReader::new(orders).lines();
+    let mut controls = HashMap::<u64, (watch::Sender<bool>, watch::Sender<Duration>)>::new();
     loop {
         tokio::select! {
-            order = messages::next(&mut orders) => match order? {
+            order = messages::next::<Order<Job>>(&mut orders) => match order? {
                 Order::Run(id, job) => {
                     let (cancel, cancelled) = watch::channel(false);
-                    cancels.insert(id, cancel);
-                    jobs.spawn(run(id, job, daemon, cancelled));
+                    let (extend, extra) = watch::channel(Duration::ZERO);
+                    controls.insert(id, (cancel, extend));
+                    let limits = CallLimits::new(job.time, cancelled).with_extra(extra);
+                    jobs.spawn(run(id, job, daemon, limits));
                 }
-                Order::Cancel(id) => drop(cancels.get(&id).map(|cancel| cancel.send_replace(true))),
+                Order::Cancel(id) => drop(controls.get(&id).map(|(cancel, _)| cancel.send_replace(true))),
+                Order::Extend(id, extra) => drop(controls.get(&id).map(|(_, extend)| extend.send_replace(extra))),
             },
             Some(answer) = jobs.join_next() => {
                 let answer = answer?;
-                cancels.remove(&answer.job);
+                controls.remove(&answer.job);
                 answers.write_all(messages::line_of(&answer)?.as_bytes()).await?;
             }
         }
     }
 }
 
-async fn run(id: u64, job: Job, daemon: Pid, cancelled: watch::Receiver<bool>) -> Answer {
+async fn run(id: u64, job: Job, daemon: Pid, limits: CallLimits) -> Answer {
     // The next daemon takes a call without a record for one that never began. So the agent starts only if this daemon has outlived the
     // first note. After a crash, the record's path may even belong to another call.
     let has_daemon = || getppid() == Some(daemon);
@@ -82,7 +86,7 @@ async fn run(id: u64, job: Job, daemon: Pid, cancelled: watch::Receiver<bool>) -
         Some(Err(error)) => return Answer { job: id, result: Err(NotDone::Unrecorded(error.to_string())) },
         _ => return Answer { job: id, result: Err(NotDone::NoRunner) },
     };
-    Answer { job: id, result: Ok(job.run(record, &CallLimits::new(job.time, cancelled)).await) }
+    Answer { job: id, result: Ok(job.run(record, &limits.with_time(job.time).with_extra(limits.extra)).await) }
 }
 
 async fn take_over_pipes() {

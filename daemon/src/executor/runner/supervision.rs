@@ -18,6 +18,7 @@ use super::super::launch;
 use super::super::process::{LAST_WAIT, ProgramResult};
 use super::messages::{self, Answer, NotDone};
 use super::{ARGUMENT, NAME, PIPES_VARIABLE};
+use crate::open_files;
 
 /// The shortest time between two starts. Meanwhile, the daemon runs its agents itself.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -66,6 +67,7 @@ fn start(program: &Path, pipes: &Path) -> io::Result<(Child, UnixStream)> {
     let mut command = Command::new(program);
     let socket = launch::as_helper(&mut command, ARGUMENT)?;
     launch::withhold_open_files();
+    command.env(open_files::VARIABLE, open_files::of_agents().to_string());
     Ok((command.arg0(NAME).env(PIPES_VARIABLE, pipes).stdout(Stdio::null()).stderr(Stdio::null()).spawn()?, socket))
 }
 

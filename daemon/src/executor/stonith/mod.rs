@@ -8,6 +8,7 @@ use std::time::Duration;
 use pengine::agent::SecretValues;
 
 use super::Context;
+use super::agent_files::AgentFile;
 use super::call_limits::CallLimits;
 use super::environment;
 use super::outcome::{CallOutcome, ocf_status};
@@ -16,11 +17,15 @@ use super::settings::ExecutorSettings;
 use crate::core::{ASK_AUTOMATIC, Agent, AgentAction, AgentCall, AgentMetadata, CallEnd, IS_AUTOMATIC, WATCHDOG_AGENT, lists};
 use options::{Device, OFF};
 
-pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretValues, limits: &CallLimits) -> CallOutcome {
-    let settings = &context.settings;
+pub(super) async fn run(
+    context: &Context,
+    call: &AgentCall,
+    file: Option<&AgentFile>,
+    secrets: &SecretValues,
+    limits: &CallLimits,
+) -> CallOutcome {
     let is_own = call.agent.name == WATCHDOG_AGENT;
-    let is_there = || why_no_fence_agent(settings, &call.agent).is_none();
-    let is_probe = call.action == "monitor" && call.interval_ms == 0 && is_there();
+    let is_probe = call.action == "monitor" && call.interval_ms == 0 && (is_own || file.is_some());
     match call.action.as_str() {
         // A device doesn't run anywhere. After a stop it just isn't used any more.
         "stop" => {
@@ -38,8 +43,8 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretVal
         context.devices.lock().await.insert(call.resource.clone());
         return CallOutcome::exited(ocf_status::FINE, "");
     }
-    let metadata = context.metadata.get(settings, &call.agent).await;
-    let device_call = DeviceCall { context, call, metadata: metadata.as_ref(), secrets, limits };
+    let metadata = context.metadata.get(&call.agent).await;
+    let device_call = DeviceCall { context, call, file, metadata: metadata.as_ref(), secrets, limits };
     let outcome = match call.action.as_str() {
         // A device is started when it can be reached.
         "start" => device_call.act("monitor").await,
@@ -49,6 +54,7 @@ pub(super) async fn run(context: &Context, call: &AgentCall, secrets: &SecretVal
         "list" => device_call.list().await,
         // An agent without this action may refuse it with the exit status that means "off".
         "status" if call.parameters.contains_key(AgentCall::INQUIRY) && device_call.lacks("status") => answer(""),
+        "status" if call.parameters.contains_key(AgentCall::INQUIRY) => device_call.status_of_each_disk().await,
         ASK_AUTOMATIC => answer(if device_call.on().is_some_and(|on| on.automatic) { IS_AUTOMATIC } else { "" }),
         action => device_call.act(action).await,
     };
@@ -80,6 +86,7 @@ fn outcome_of(action: &str, result: ProgramResult, secrets: &SecretValues) -> Ca
 struct DeviceCall<'a> {
     context: &'a Context,
     call: &'a AgentCall,
+    file: Option<&'a AgentFile>,
     metadata: Option<&'a AgentMetadata>,
     secrets: &'a SecretValues,
     limits: &'a CallLimits,
@@ -154,6 +161,22 @@ impl DeviceCall<'_> {
         answer(port)
     }
 
+    /// The agents for SCSI reservations answer "on" if any of their disks has the target's key. A fencing may have been interrupted
+    /// between two disks, so each is asked alone, and the first that is not "on" decides (STON-36).
+    async fn status_of_each_disk(&self) -> CallOutcome {
+        let has_reservations = matches!(self.call.agent.name.as_str(), "fence_scsi" | "fence_mpath");
+        let Some(disks) = self.parameter("devices").filter(|_| has_reservations) else { return self.act("status").await };
+        for disk in disks.split([',', ' ']).filter(|disk| !disk.is_empty()) {
+            let mut call = self.call.clone();
+            call.parameters.insert("devices".to_owned(), disk.to_owned());
+            let outcome = DeviceCall { call: &call, ..*self }.act("status").await;
+            if !has_succeeded(&outcome) {
+                return outcome;
+            }
+        }
+        answer("")
+    }
+
     /// Calls the agent for an action.
     async fn act(&self, action: &str) -> CallOutcome {
         outcome_of(action, self.call_agent(action).await, self.secrets)
@@ -163,7 +186,7 @@ impl DeviceCall<'_> {
         let Self { context, call, limits, .. } = self;
         let settings = &context.settings;
         let device = self.device(action);
-        let Some(program) = program(settings, &call.agent, device.options()) else {
+        let Some(program) = self.file.map(|file| program(settings, file, device.options())) else {
             return ProgramResult::NotFound(missing(settings, &call.agent));
         };
         let time = device.timeout().unwrap_or_else(|| Duration::from_millis(call.timeout_ms.into()));
@@ -185,12 +208,11 @@ fn missing(settings: &ExecutorSettings, agent: &Agent) -> String {
 }
 
 /// The program of a fence agent, with its options.
-pub(super) fn program(settings: &ExecutorSettings, agent: &Agent, input: String) -> Option<Program> {
-    let path = settings.program(agent)?;
+pub(super) fn program(settings: &ExecutorSettings, file: &AgentFile, input: String) -> Program {
     let mut environment = environment::basic(settings);
     // From this variable fence agents know that the caller enforces the timeout.
     environment.insert("PCMK_service".to_owned(), "pacemaker-fenced".into());
-    Some(Program { path, arguments: Vec::new(), environment, input, grace: settings.grace })
+    Program { path: file.path.clone(), arguments: Vec::new(), environment, input, grace: settings.grace }
 }
 
 /// Removes the standard error after a success. The standard output may be a list.

@@ -8,10 +8,9 @@ use tokio::sync::watch;
 
 use crate::cluster::ClusterNode;
 use crate::core::{
-    ActionLogger, Attributes, Banishment, ChannelEvent, Core, CorosyncState, Now, ProcessExit, SbdTimes, Step, Successions,
-    Tickets,
+    ActionLogger, Attributes, Banishment, ChannelEvent, Core, CorosyncState, Now, ProcessExit, Step, Successions, Tickets,
 };
-use crate::node::{Memo, MemoEntry, Node, NodeEffect, NodeEvent, Reliability};
+use crate::node::{Memo, MemoEntry, Node, NodeEffect, NodeEvent, Reliability, SbdDisks};
 use crate::worker::StartedInstance;
 
 /// A node of a cluster. Each list of nodes tells it to look at corosync's state again.
@@ -54,8 +53,8 @@ impl Node for CorosyncNode {
         self.node.reliability(now)
     }
 
-    fn note_sbd_disks(&mut self, times: Option<SbdTimes>) {
-        self.node.note_sbd_disks(times);
+    fn note_sbd_disks(&mut self, disks: SbdDisks) {
+        self.node.note_sbd_disks(disks);
     }
 
     fn fitness_for_sbd(&self, now: Now) -> Duration {
@@ -78,7 +77,7 @@ impl Node for CorosyncNode {
         self.node.restore_memo(memo);
     }
 
-    fn serves(&self, service: &Service, now: Now) -> Result<(), Unavailable> {
+    fn serves(&mut self, service: &Service, now: Now) -> Result<(), Unavailable> {
         self.node.serves(service, now)
     }
 

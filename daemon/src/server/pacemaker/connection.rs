@@ -16,14 +16,13 @@ use tokio::io::AsyncReadExt as _;
 use tokio::net::UnixStream;
 use tokio::process::Command;
 use tokio::runtime::Handle;
-use tokio::sync::watch;
+use tokio::sync::{oneshot, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep_until, timeout};
 use tracing::warn;
 
 use super::super::access::Access;
-use super::super::connection::{LONGEST_LINE, SEND_TIME, UNAUTHORIZED_TIME, peer};
-use super::super::secrets::request_masked;
+use super::super::connection::{LONGEST_LINE, SEND_TIME, UNAUTHORIZED_TIME, peer, request_for_process};
 use super::super::sender::Sender;
 use super::{FAREWELL_ARGUMENT, Shared, named_user, sbd};
 use crate::disk::saved_configurations;
@@ -44,6 +43,8 @@ struct Connection {
     form: Form,
     /// What the client has seen of the CIB, if it follows the changes, and when to look again.
     watch: Option<(CibWatch, Instant)>,
+    /// Fires when such a client of root has to make room for a newer one.
+    displaced: Option<oneshot::Receiver<()>>,
     /// Only sbd has it: the daemon's end waits for its connections.
     departure: Option<watch::Receiver<bool>>,
     /// What sbd takes the node for, until it is told to ask again.
@@ -56,6 +57,7 @@ struct Connection {
 #[derive(Debug, Clone)]
 struct Caller {
     sender: Sender,
+    process: i32,
     program: String,
     is_privileged: bool,
     is_piped_by_pcs: bool,
@@ -84,6 +86,7 @@ pub(super) async fn serve(
     let channel = timeout(SEND_TIME, Channel::open(&mut stream, name, client, Grantee::Client, size)).await??;
     let caller = Caller {
         sender,
+        process: client.pid,
         is_piped_by_pcs: pcs.is_some(),
         program: pcs.unwrap_or_else(|| UNKNOWN_PROGRAM.to_owned()),
         is_privileged: shared.policy.is_privileged(client.uid),
@@ -98,6 +101,7 @@ pub(super) async fn serve(
         caller,
         form,
         watch: None,
+        displaced: None,
         departure: None,
         told: None,
         is_finished: false,
@@ -116,6 +120,7 @@ pub(super) async fn serve(
             biased;
             datagram = connection.channel.receive() => connection.take(&datagram?, &stream).await?,
             _ = stream.read(&mut rest) => break,
+            Some(_) = async { Some(connection.displaced.as_mut()?.await) } => return Ok(()),
             // By itself, sbd would ask again only after half of the watchdog's timeout.
             Some(()) = async { link.outdated(told?).await; Some(()) } => {
                 connection.told = None;
@@ -173,6 +178,7 @@ impl Connection {
             (service, purpose) => {
                 if let (IpcService::Cib { .. }, IpcPurpose::Subscription(is_on)) = (service, purpose) {
                     self.watch = (is_on && !is_sbd).then(|| (CibWatch::default(), Instant::now()));
+                    self.displaced = (self.watch.is_some() && self.caller.is_privileged).then(|| self.shared.watchers.admit());
                 }
                 let program = self.caller.program.clone();
                 let store = self.shared.store.clone().filter(|_| self.caller.is_piped_by_pcs);
@@ -206,7 +212,7 @@ impl Connection {
 
     /// A client that stays connected must learn of a crash, or it would never connect to the next daemon (IPC-5).
     fn prepare_farewell(&mut self, last_event: Option<(&[u8], OwnedFd)>) -> io::Result<()> {
-        let Some(program) = self.shared.program.as_ref().filter(|_| self.caller.is_privileged) else { return Ok(()) };
+        let Some(program) = &self.shared.program else { return Ok(()) };
         self.channel.prepare_farewell(|| {
             let mut command = Command::new(program);
             // With the daemon's name, it would be killed together with the daemon.
@@ -280,7 +286,7 @@ impl Caller {
         let for_user = details.for_user.clone().or_else(|| self.named_user.clone());
         let details = RequestDetails { takes_copy: true, for_user, ..details };
         match self.sender.judge_from(Some(self.program.clone()), request, details).await {
-            Ok((source, request)) => request_masked(&shared.inbox, source, request).await,
+            Ok((source, request)) => request_for_process(&shared.inbox, Some(self.process), source, request).await,
             Err(refusal) => Reply::Refused(refusal),
         }
     }

@@ -24,8 +24,10 @@ use tracing::{debug, warn};
 
 use super::access::Policy;
 use super::places::Places;
+use super::watchers::Watchers;
 use super::{PAUSE, Server};
 use crate::inbox::Inbox;
+use crate::open_files;
 use message_size::MessageSize;
 pub(crate) use sbd::SbdLink;
 
@@ -35,9 +37,11 @@ pub(crate) const OWN_MARK: &str = "pengined";
 /// The argument with which `pengined` only waits to tell a client of the daemon's end.
 pub(crate) const FAREWELL_ARGUMENT: &str = "--say-farewell";
 
-/// How many connections root may have at once. Each takes four file descriptors, which agents need, too.
-const MAX_PRIVILEGED: usize = 128;
-/// The same for all other users together, and for each of them.
+/// Root may have one connection for so many files of the daemon's limit. Each takes four, and agents need files, too.
+const FILES_OF_CONNECTION: u64 = 12;
+/// One in so many of these may follow the CIB. Such a client has two further connections.
+const CONNECTIONS_OF_WATCHER: usize = 4;
+/// How many connections all other users may have together, and each of them.
 const MAX_OF_OTHERS: (usize, usize) = (40, 16);
 
 /// How often the daemon tries to get a socket that another program has.
@@ -75,6 +79,7 @@ struct Shared {
     /// This program, if it understands [`FAREWELL_ARGUMENT`].
     program: Option<PathBuf>,
     privileged: Arc<Semaphore>,
+    watchers: Watchers,
     others: Mutex<Places>,
     connections: AtomicU64,
     message_size: MessageSize,
@@ -96,7 +101,7 @@ impl PacemakerSockets {
             Ok((name, service, listener))
         };
         let listeners = IpcService::ALL.into_iter().map(listen).collect::<io::Result<Vec<_>>>()?;
-        let sbd = SbdLink::default();
+        let (sbd, most_connections) = (SbdLink::default(), open_files::one_in(FILES_OF_CONNECTION));
         let shared = Shared {
             inbox,
             policy: server.policy.clone(),
@@ -104,7 +109,8 @@ impl PacemakerSockets {
             store: server.store.clone(),
             sbd: sbd.clone(),
             program,
-            privileged: Arc::new(Semaphore::new(MAX_PRIVILEGED)),
+            privileged: Arc::new(Semaphore::new(most_connections)),
+            watchers: Watchers::new(most_connections / CONNECTIONS_OF_WATCHER),
             others: Mutex::new(Places::new(MAX_OF_OTHERS.0, MAX_OF_OTHERS.1)),
             connections: AtomicU64::new(1),
             message_size: MessageSize::of_process(),
@@ -193,7 +199,10 @@ async fn accept(name: &'static str, service: IpcService, listener: UnixListener,
             shared.others.lock().await.take(uid).map(|place| (None, Some(place))).ok()
         };
         let Some(place) = place else {
-            debug!(user = uid, "a connection to the socket '{name}' is closed, because there are too many");
+            // Any user could fill the log otherwise.
+            if shared.policy.is_privileged(uid) {
+                warn!("a connection to the socket '{name}' is refused, because too many are open; 'ss -xp' shows who has them");
+            }
             continue;
         };
         let (client, shared) = (Client { pid: credentials.pid().unwrap_or(0), uid, connection }, shared.clone());

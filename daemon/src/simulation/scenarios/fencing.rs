@@ -200,13 +200,39 @@ fn a_node_that_has_to_let_itself_back_is_named_if_it_may_not() {
 /// A service that can't start before a node is fenced must not stop before that either.
 #[test]
 fn a_service_that_moves_runs_until_a_lost_node_is_fenced() {
-    let mut world = with_a_loss(whole("location first queue 100: n1"));
+    let mut world = with_a_loss(whole("location first queue 100: n1\nproperty no-quorum-policy=freeze"));
     world.run_for(120_000);
     world.change(1, resource_change("queue", ResourceChange::Move { node: Some(name(2)) }));
     assert!(!world.run_while(60_000, |world| world.active("queue") == [1]));
     world.mend();
     world.run_for(90_000);
     assert_eq!(world.active("queue"), [2]);
+}
+
+/// STON-51: once the lost nodes may have quorum, they may start anything.
+#[test]
+fn what_a_lost_node_had_stopped_counts_only_while_it_has_no_quorum() {
+    let power = "primitive power stonith:fence_power params pcmk_host_check=none";
+    let mut world = Site::of(5).running(&format!("{power}\nprimitive web Dummy\nlocation home web 100: n1"));
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.cut(&[4, 5]);
+    world.run_for(30_000);
+    assert!(world.visible_attribute(1, 5, "#lost-in-minority").is_some());
+    world.cut(&[3, 4, 5]);
+    world.run_for(30_000);
+    assert_eq!(world.visible_attribute(1, 5, "#lost-in-minority"), None);
+}
+
+/// STON-51: with `ignore`, a lost node starts whatever it likes.
+#[test]
+fn nothing_goes_on_beside_an_unfenced_node_that_ignores_quorum() {
+    for (policy, place) in [("stop", 2), ("ignore", 1)] {
+        let mut world = with_a_loss(whole(&format!("location first queue 100: n1\nproperty no-quorum-policy={policy}")));
+        world.run_for(10_000);
+        world.change(1, resource_change("queue", ResourceChange::Move { node: Some(name(2)) }));
+        world.run_for(60_000);
+        assert_eq!(world.active("queue"), [place], "{policy}");
+    }
 }
 
 /// STON-3: only the daemon that was fenced has to end. A machine that boots within corosync's pause has another one.

@@ -29,13 +29,13 @@ fn saved_on_all(world: &World, text: &str) -> Vec<bool> {
 }
 
 #[test]
-fn an_agent_does_not_wait_long_behind_a_person() {
+fn a_promotion_score_does_not_wait_long_behind_a_person() {
     let cases: [(Site, &[u32]); 5] =
         [(standalone(), &[1]), (Site::of(2), &[1]), (Site::of(2), &[2]), (Site::of(2), &[1, 2]), (Site::of(3), &[2, 3])];
     for (site, nodes) in cases {
         let mut world = freeze(site, nodes);
         world.request_change(1, mark(1), false);
-        let update = attribute_update("data-status", Some("latest"), Lifetime::Forever, false, None);
+        let update = attribute_update("master-db", Some("4711"), Lifetime::Forever, false, None);
         let request = world.request(1, Request::Agent(update));
         world.run_for(6_500);
         assert!(matches!(world.reply(1, request), Some(Reply::Agent(_))), "{nodes:?} of {site:?}");
@@ -44,7 +44,7 @@ fn an_agent_does_not_wait_long_behind_a_person() {
         world.repair();
         world.run_for(1_000);
         assert_eq!(named_disks(&mut world), 0);
-        assert!(!saved_on_all(&world, "latest").contains(&false));
+        assert!(!saved_on_all(&world, "4711").contains(&false));
     }
 }
 

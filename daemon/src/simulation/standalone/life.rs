@@ -26,7 +26,7 @@ fn resource(id: &str, change: ResourceChange) -> Request {
 fn services_are_found_stopped_and_started_in_order() {
     let mut world = Alone::new(WEB, "");
     world.settle();
-    assert_eq!(world.log(), ["ip monitor", "web monitor", "ip start", "ip monitor", "web start", "web monitor"]);
+    assert_eq!(world.log(), ["ip monitor", "web monitor", "ip start", "web start", "ip monitor", "web monitor"]);
     assert_eq!(world.active(), ["ip", "web"]);
     let status = world.status();
     assert_eq!(status.transition.state.as_str(), "idle");

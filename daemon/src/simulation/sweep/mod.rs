@@ -285,6 +285,19 @@ fn a_remote_node_is_fenced_once_in_a_split_of_all_nodes() {
     assert_eq!(Sweep::new(all, |fault| *fault == Fault::SplitOfAll).run(&[(script, cluster)]).1, BTreeSet::new());
 }
 
+/// STON-51: wherever a node is lost that can't be fenced, nothing starts that it has, or may have been told to start.
+#[test]
+fn going_on_without_a_fencing_starts_nothing_twice() {
+    let scripts = SCRIPTS.iter().filter(|script| script.name.starts_with("unfenceable"));
+    let clusters = Vec::from_iter(CLUSTERS.into_iter().filter(|cluster| ["two", "three"].contains(&cluster.name)));
+    let plays = Vec::from_iter(scripts.flat_map(|script| clusters.iter().map(move |&cluster| (script, cluster))));
+    let is_loss = |fault: &Fault| matches!(fault, Fault::Kill(_) | Fault::Split(_) | Fault::PartialDelivery(_));
+    let selection =
+        Selection::Share { faults: vec![if is_quick() { 3 } else { 1 }], detours: if is_quick() { u64::MAX } else { 1 } };
+    let (cases, failures) = Sweep::new(selection, is_loss).run(&plays);
+    assert!(cases > 0 && failures.is_empty(), "{failures:?}");
+}
+
 /// STON-5: a node that never learns of its loss is down before its service starts elsewhere. A few seconds less would not do.
 #[test]
 fn the_wait_for_a_watchdog_is_long_enough_and_no_longer() {

@@ -174,7 +174,7 @@ impl Run {
         if hanging.is_empty() || hanging.len() < self.faults.len() || world.is_whole().is_err() {
             return;
         }
-        let update = attribute_update("data-status", Some("latest"), Lifetime::Forever, false, None);
+        let update = attribute_update("master-other", Some("1"), Lifetime::Forever, false, None);
         let (of_person, of_agent) =
             (world.request_change(ASKED, mark("patient"), false), world.request(ASKED, Request::Agent(update)));
         world.run_for(3 * SHORT_DISK_PATIENCE_MS);

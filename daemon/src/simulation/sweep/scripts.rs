@@ -103,7 +103,16 @@ const USUAL: Script = Script {
     interruptions: Some(&[]),
 };
 
-pub static SCRIPTS: [Script; 22] = [
+const UNFENCEABLE: Script = Script { needs_repair: true, services: &[Single("web")], interruptions: None, ..USUAL };
+
+/// No fencing works, and `web` stays on this node once it is there, also without quorum.
+fn make_unfenceable(world: &mut World, node: u32) {
+    allow(world, &["web"]);
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.fault(node, "web", "stop", Fault::Exits(1));
+}
+
+pub static SCRIPTS: [Script; 25] = [
     Script { name: "first-start", prepare: |_| {}, begin: boot, interruptions: None, ..USUAL },
     Script {
         name: "change",
@@ -288,5 +297,32 @@ pub static SCRIPTS: [Script; 22] = [
         },
         services: &[Single("web"), Single("box-podman-0"), Single("box-podman-1"), Replicated("app", 2)],
         ..USUAL
+    },
+    Script {
+        name: "unfenceable-member",
+        lines: &[WEB, "location home web 100: n1"],
+        begin: |world| make_unfenceable(world, 2),
+        wish: Some(Wish::Change(|| move_to_n2("web"), "cli-prefer")),
+        ..UNFENCEABLE
+    },
+    Script {
+        name: "unfenceable-coordinator",
+        lines: &[WEB, "location home web 100: n2"],
+        begin: |world| make_unfenceable(world, 1),
+        wish: Some(Wish::Change(|| resource_change("web", ResourceChange::Move { node: Some("n1".to_owned()) }), "cli-prefer")),
+        ..UNFENCEABLE
+    },
+    Script {
+        name: "beside-unfenced",
+        lines: &[WEB, MAIL, "location home web 100: n1"],
+        begin: |world| {
+            make_unfenceable(world, 2);
+            world.fault(2, "mail", "stop", Fault::Exits(1));
+            allow(world, &["mail"]);
+            world.cut(&[2]);
+            world.crash_service(1, "web");
+        },
+        services: &[Single("web"), Single("mail")],
+        ..UNFENCEABLE
     },
 ];

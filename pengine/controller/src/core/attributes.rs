@@ -2,6 +2,7 @@
 
 use pengine::Cib;
 use pengine::cib::ElementRef;
+use pengine::record::REPORTED_CAPACITY;
 use pengine_control::Dampening;
 
 use super::StateChange;
@@ -49,6 +50,13 @@ pub(super) fn update_attribute(
     if known.as_ref() != Some(&attribute) && !creates_nothing {
         context.share(SharedChange::Attribute { name: name.to_owned(), attribute });
     }
+}
+
+/// The name under which an attribute is stored. The update that creates it decides whether it is a capacity (ATTR-16).
+pub(super) fn stored_name(context: &Context, name: &str) -> String {
+    let is_known = |name: &str| context.shared.attributes.get(name).is_some();
+    let other = name.strip_prefix(REPORTED_CAPACITY).map_or_else(|| format!("{REPORTED_CAPACITY}{name}"), str::to_owned);
+    if !is_known(name) && is_known(&other) { other } else { name.to_owned() }
 }
 
 /// Whether an attribute has had the update with this key. Its tool has sent it again, because a crash has lost the answer.

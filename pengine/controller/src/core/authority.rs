@@ -3,7 +3,7 @@
 use super::known_nodes::configured_nodes;
 use super::members::changes::is_pending;
 use super::status_change::{is_down, node_state};
-use super::{ClusterOption, Document, NodeList, SharedState};
+use super::{ClusterOption, CorosyncState, Document, NodeList, SharedState};
 
 /// What a partition's changes of the configuration are worth.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -42,6 +42,18 @@ impl Authority {
         }
         if all_are_down || document.is_off(ClusterOption::FencingEnabled) { Self::Full } else { Self::Contested }
     }
+}
+
+/// Whether a node outside of this partition may be fencing it, and taking its services over, although this one acts as with quorum.
+#[must_use]
+pub fn may_have_rival(document: &Document, corosync: &CorosyncState, node_list: &NodeList) -> bool {
+    let is_only_one = corosync.has_exclusive_quorum || 2 * corosync.members.len() > node_list.nodes.len();
+    if is_only_one && !document.has_quorum_policy(&["ignore"]) {
+        return false;
+    }
+    let cib = document.cib();
+    let mut beyond = configured_nodes(cib).filter(|node| node.id().is_none_or(|id| !corosync.members.contains(id)));
+    beyond.any(|node| !node.attr("uname").and_then(|name| node_state(cib, name)).is_some_and(is_down))
 }
 
 #[cfg(test)]

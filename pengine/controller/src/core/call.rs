@@ -126,6 +126,13 @@ pub struct Terms {
     pub original: Option<Box<Original>>,
 }
 
+impl Terms {
+    /// Whether one of Pacemaker's tools is not known to work for an agent, so that a person or a script may have called it.
+    pub(super) fn is_outside_agent(&self) -> bool {
+        self.only_urgent
+    }
+}
+
 /// What follows if a change removes resources that don't stop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum OnStuckRemoval {

@@ -115,6 +115,12 @@ impl Command {
         self.operation().map_or(&self.node, |operation| &operation.node)
     }
 
+    /// The node that it is to fence.
+    pub(crate) fn target(&self) -> Option<&str> {
+        let Work::Fencing { call, .. } = &self.work else { return None };
+        call.parameters.get(AgentCall::TARGET).map(String::as_str)
+    }
+
     /// How long the worker may take, in milliseconds.
     #[must_use]
     pub fn timeout_ms(&self) -> u64 {
@@ -140,10 +146,7 @@ impl Command {
     pub fn key(&self) -> String {
         match &self.work {
             Work::Operation(operation) => operation.key(),
-            Work::Fencing { call, .. } => {
-                let target = call.parameters.get(AgentCall::TARGET).map_or(call.resource.as_str(), String::as_str);
-                format!("{} of {target}", call.action)
-            }
+            Work::Fencing { call, .. } => format!("{} of {}", call.action, self.target().unwrap_or(&call.resource)),
         }
     }
 }

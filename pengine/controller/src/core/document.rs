@@ -224,7 +224,7 @@ impl Document {
     }
 
     /// The nodes that the state has as online.
-    pub(super) fn online_members(&self) -> Vec<Member> {
+    pub fn online_members(&self) -> Vec<Member> {
         let online = node_states(&self.cib).filter(|state| state.attr("crmd") == Some("online"));
         online.filter_map(|state| Some(Member { name: state.attr("uname")?.to_owned(), id: state.id()?.to_owned() })).collect()
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use pengine::careful::{AgentInput, PlanStep, Verb};
 use serde::{Deserialize, Serialize};
 
-use super::Operation;
+use super::{Operation, Urgency};
 
 /// How many actions may run at once. 0 is no limit.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
@@ -67,6 +67,15 @@ impl Demand {
 /// The actions that are running, whichever transition or coordinator began them.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Load {
+    #[serde(flatten)]
+    all: Counts,
+    /// The same without probes and first monitors.
+    #[serde(default)]
+    urgent: Counts,
+}
+
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+struct Counts {
     total: usize,
     nodes: BTreeMap<String, NodeLoad>,
 }
@@ -79,15 +88,7 @@ struct NodeLoad {
     migrations: usize,
 }
 
-impl Load {
-    pub fn add(&mut self, demand: &Demand) {
-        self.change(demand, 1);
-    }
-
-    pub fn remove(&mut self, demand: &Demand) {
-        self.change(demand, -1);
-    }
-
+impl Counts {
     fn change(&mut self, demand: &Demand, step: isize) {
         self.total = self.total.saturating_add_signed(step);
         for node in demand.nodes() {
@@ -100,22 +101,53 @@ impl Load {
             }
         }
     }
+}
 
-    /// Whether one more action may start.
-    pub fn has_room(&self, demand: &Demand, limits: &Limits) -> bool {
-        let fits = |load: usize, limit: usize| limit == 0 || load < limit;
-        let fits_on = |node: &String| {
-            let load = self.nodes.get(node).copied().unwrap_or_default();
-            let uncounted = if limits.are_estimates { load.units - load.units / UNITS_PER_ACTION } else { 0 };
-            fits(load.actions.saturating_sub(uncounted), limits.of_nodes.get(node).copied().unwrap_or(limits.node))
-                && (!matches!(demand, Demand::Migration(_)) || fits(load.migrations, limits.migrations))
-        };
-        fits(self.total, limits.total) && demand.nodes().iter().all(fits_on)
+impl Load {
+    pub fn add(&mut self, demand: &Demand, urgency: Urgency) {
+        self.change(demand, urgency, 1);
     }
+
+    pub fn remove(&mut self, demand: &Demand, urgency: Urgency) {
+        self.change(demand, urgency, -1);
+    }
+
+    fn change(&mut self, demand: &Demand, urgency: Urgency, step: isize) {
+        self.all.change(demand, step);
+        if urgency > Urgency::Routine {
+            self.urgent.change(demand, step);
+        }
+    }
+
+    /// Whether one more action may start. Routine actions must not keep urgent ones waiting. So these ignore them under an estimated limit,
+    /// and get the last place under a configured one, which is never exceeded.
+    pub fn has_room(&self, demand: &Demand, urgency: Urgency, limits: &Limits) -> bool {
+        let is_routine = urgency == Urgency::Routine;
+        let configured = |limit: usize| if is_routine && limit > 1 { limit - 1 } else { limit };
+        let counts = if limits.are_estimates && !is_routine { &self.urgent } else { &self.all };
+        for node in demand.nodes() {
+            let load = counts.nodes.get(node).copied().unwrap_or_default();
+            let limit = limits.of_nodes.get(node).copied().unwrap_or(limits.node);
+            let has_place = if limits.are_estimates {
+                fits(load.actions.saturating_sub(load.units - load.units / UNITS_PER_ACTION), limit)
+            } else {
+                fits(load.actions, configured(limit))
+            };
+            if !has_place || matches!(demand, Demand::Migration(_)) && !fits(load.migrations, limits.migrations) {
+                return false;
+            }
+        }
+        fits(self.all.total, configured(limits.total))
+    }
+}
+
+fn fits(load: usize, limit: usize) -> bool {
+    limit == 0 || load < limit
 }
 
 #[cfg(test)]
 mod tests {
+    use super::Urgency::Recovery;
     use super::*;
 
     /// NODE-33: the limits hold for the cluster and for each node, and a migration counts on both its nodes.
@@ -124,16 +156,32 @@ mod tests {
         let on = |node: &str| Demand::Node(node.to_owned());
         let between = |source: &str, target: &str| Demand::Migration([source.to_owned(), target.to_owned()]);
         let mut load = Load::default();
-        load.add(&between("a", "b"));
+        load.add(&between("a", "b"), Recovery);
         let one_each = Limits { node: 1, ..Limits::default() };
-        assert_eq!(["a", "b", "c"].map(|node| load.has_room(&on(node), &one_each)), [false, false, true]);
-        assert!(load.has_room(&on("b"), &Limits { of_nodes: [("b".to_owned(), 2)].into(), ..one_each.clone() }));
-        assert!(!load.has_room(&on("c"), &Limits { total: 1, ..Limits::default() }));
+        assert_eq!(["a", "b", "c"].map(|node| load.has_room(&on(node), Recovery, &one_each)), [false, false, true]);
+        assert!(load.has_room(&on("b"), Recovery, &Limits { of_nodes: [("b".to_owned(), 2)].into(), ..one_each.clone() }));
+        assert!(!load.has_room(&on("c"), Recovery, &Limits { total: 1, ..Limits::default() }));
         let one_migration = Limits { migrations: 1, ..Limits::default() };
-        assert!(!load.has_room(&between("c", "b"), &one_migration));
-        assert!(load.has_room(&between("c", "d"), &one_migration) && load.has_room(&on("a"), &one_migration));
-        load.remove(&between("a", "b"));
-        assert!(load.has_room(&on("a"), &one_each));
+        assert!(!load.has_room(&between("c", "b"), Recovery, &one_migration));
+        assert!(load.has_room(&between("c", "d"), Recovery, &one_migration) && load.has_room(&on("a"), Recovery, &one_migration));
+        load.remove(&between("a", "b"), Recovery);
+        assert!(load.has_room(&on("a"), Recovery, &one_each));
+    }
+
+    /// EXEC-38: slow probes and first monitors leave room for a recovery.
+    #[test]
+    fn routine_actions_never_take_the_last_place() {
+        let node = Demand::Node("a".to_owned());
+        for (are_estimates, places) in [(true, [3, 3]), (false, [2, 1])] {
+            let (limits, mut load) = (Limits { node: 3, are_estimates, ..Limits::default() }, Load::default());
+            for (urgency, places) in [Urgency::Routine, Recovery].into_iter().zip(places) {
+                for _ in 0..places {
+                    assert!(load.has_room(&node, urgency, &limits));
+                    load.add(&node, urgency);
+                }
+                assert!(!load.has_room(&node, urgency, &limits));
+            }
+        }
     }
 
     #[test]
@@ -142,8 +190,11 @@ mod tests {
         let configured = Limits { node: 1, ..Limits::default() };
         let estimated = Limits { are_estimates: true, ..configured.clone() };
         for is_room_left in [true, true, true, false] {
-            load.add(&unit);
-            assert_eq!((load.has_room(&unit, &estimated), load.has_room(&unit, &configured)), (is_room_left, false));
+            load.add(&unit, Recovery);
+            assert_eq!(
+                (load.has_room(&unit, Recovery, &estimated), load.has_room(&unit, Recovery, &configured)),
+                (is_room_left, false)
+            );
         }
     }
 }

@@ -56,6 +56,7 @@ mod takeover;
 mod tests;
 mod tickets;
 mod unsupported;
+mod urgency;
 
 use std::collections::BTreeMap;
 
@@ -69,7 +70,7 @@ pub use acl::{Requester, are_enabled as acls_are_enabled, has_digests, may_follo
 pub use action_logger::ActionLogger;
 pub use agent::*;
 pub use attributes::increment_in;
-pub use authority::Authority;
+pub use authority::{Authority, may_have_rival};
 pub use call::{Address, Answer, Ask, Author, Call, Caller, FenceRequest, Mode, OnStuckRemoval, Terms};
 pub use calls::local_copy::LocalCopy;
 pub use calls::offline::answer_offline;
@@ -121,9 +122,10 @@ pub use started::{InstanceChange, StartedInstance};
 pub use state_change::{RecordedResult, StateChange};
 pub use status_change::name_in_state;
 pub use step::{Step, TransitionInput};
-pub use takeover::{NodeDetails, StartState, Takeover};
+pub use takeover::{Continuity, NodeDetails, StartState, Takeover};
 pub use tickets::Tickets;
 pub use unsupported::unsupported as unsupported_resources;
+pub use urgency::Urgency;
 
 use configurator::{Configurator, ConfiguratorInput};
 use context::{Context, Signal, Situation};
@@ -255,11 +257,11 @@ impl Core {
         self.configurator.saving()
     }
 
-    /// Whether an agent or the cluster itself waits until that is saved.
+    /// Whether that must not wait long for a disk.
     #[doc(hidden)]
     #[must_use]
     pub fn is_save_urgent(&self) -> bool {
-        self.configurator.is_save_urgent()
+        self.configurator.is_save_urgent(&self.context)
     }
 
     /// What the change needs that is being saved.
@@ -359,7 +361,7 @@ impl Core {
         // know that this node may run services.
         let waits_for_save = self.configurator.reconciles_nodes() || self.configurator.takes_stops_back();
         let due_ms = if waits_for_save { None } else { self.executor.next_decision(&self.context) };
-        due_ms.map(|due_ms| due_ms.max(self.fencer.delays_decisions_until()))
+        due_ms.map(|due_ms| due_ms.max(self.fencer.delays_decisions_until(&self.context)))
     }
 
     fn send(&mut self, signal: impl Into<Signal>) {

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::executor::ActionPlace;
 use super::load::{Demand, Load};
-use super::{CallId, ClusterOption, Command, Document, Extension, Now, Operation, RecurringKey, Work};
+use super::{CallId, ClusterOption, Command, Document, Extension, Now, Operation, RecurringKey, Urgency, Work};
 
 /// How long a message between nodes may take if `cluster-delay` isn't configured, in milliseconds.
 const CLUSTER_DELAY_MS: u64 = 60_000;
@@ -53,8 +53,9 @@ impl OpenCommand {
         self.operation().is_none() && !self.command.is_inquiry()
     }
 
-    fn demand(&self) -> Option<Demand> {
-        self.operation().filter(|operation| !operation.is_connection()).map(Demand::of_operation)
+    fn demand(&self) -> Option<(Demand, Urgency)> {
+        let operation = self.operation().filter(|operation| !operation.is_connection())?;
+        Some((Demand::of_operation(operation), Urgency::of_operation(&operation.action)))
     }
 }
 
@@ -93,7 +94,9 @@ impl OpenCommands {
 
     fn insert(&mut self, open: OpenCommand) {
         self.remove(&open.command.identity());
-        open.demand().iter().for_each(|demand| self.load.add(demand));
+        if let Some((demand, urgency)) = open.demand() {
+            self.load.add(&demand, urgency);
+        }
         self.due.insert((open.due_ms, open.command.identity()));
         self.fencing += usize::from(open.is_fencing());
         self.open.insert(open.command.identity(), open);
@@ -101,7 +104,9 @@ impl OpenCommands {
 
     fn remove(&mut self, identity: &Identity) -> Option<OpenCommand> {
         let open = self.open.remove(identity)?;
-        open.demand().iter().for_each(|demand| self.load.remove(demand));
+        if let Some((demand, urgency)) = open.demand() {
+            self.load.remove(&demand, urgency);
+        }
         self.due.remove(&(open.due_ms, identity.clone()));
         self.fencing -= usize::from(open.is_fencing());
         Some(open)
@@ -153,9 +158,10 @@ impl OpenCommands {
         self.due.first().map(|(due_ms, _)| *due_ms)
     }
 
-    /// Whether the result of a step of fencing is waited for.
-    pub fn has_fencing(&self) -> bool {
-        self.fencing > 0
+    /// The targets of the steps of fencing whose results are waited for.
+    pub fn fencing_targets(&self) -> impl Iterator<Item = &str> {
+        let steps = self.open.values().filter(|open| open.is_fencing()).take(self.fencing);
+        steps.map(|open| open.command.target().unwrap_or_default())
     }
 
     /// Forgets the commands of nodes that are gone. No transition waits for the others any more.

@@ -23,6 +23,19 @@ pub struct Takeover {
     pub lacks_remotes: bool,
     /// Since when none of the nodes has been in contact with any other node, in milliseconds. None if that is unknown.
     pub last_contact_ms: Option<u64>,
+    pub continuity: Continuity,
+}
+
+/// What a coordinator knows about the time before the present membership.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Continuity {
+    /// It has given all commands itself.
+    #[default]
+    Unbroken,
+    /// More than half of all nodes come straight from this term, so no other term has had a majority since.
+    After { term: u64, has_its_coordinator: bool },
+    /// Another partition may have had a majority meanwhile.
+    Broken,
 }
 
 /// What a node says about itself when a term begins.
@@ -41,6 +54,9 @@ pub struct NodeDetails {
     /// The timeouts of its sbd, if that has disks and they could be read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sbd_times: Option<SbdTimes>,
+    /// Its daemon has looked for an sbd with disks, and found none.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub lacks_sbd: bool,
 }
 
 /// The state in which a node joins (NODE-38).

@@ -1,4 +1,5 @@
-//! Calls that have got the time which their agent advises (EXEC-14a). Only the executor knows the agent, so it tells of that time.
+//! Calls that have got more time, because their agent advises it (EXEC-14a) or the daemon has kept them waiting (EXEC-39). Only the
+//! executor knows of either.
 
 use super::{Host, Worker};
 use crate::core::{CallId, Extension, Now};
@@ -18,7 +19,9 @@ impl Host {
 impl Worker {
     fn extend_call(&mut self, now: Now, call: CallId, timeout_ms: u32) -> Option<Extension> {
         let purpose = self.calls.get(&call)?;
-        self.queues.extend_turn(purpose.resource()?, call, now.monotonic_ms.saturating_add(timeout_ms.into()));
+        if let Some(resource) = purpose.resource() {
+            self.queues.extend_turn(resource, call, now.monotonic_ms.saturating_add(timeout_ms.into()));
+        }
         let extension = Extension { command: purpose.command()?.id, timeout_ms };
         self.extensions.insert(call, extension);
         Some(extension)

@@ -17,6 +17,7 @@ mod tolerance;
 use std::collections::BTreeMap;
 
 use pengine::record::is_instance;
+use pengine::report::document::Role;
 use serde::{Deserialize, Serialize};
 
 use crate::core::{
@@ -69,6 +70,9 @@ pub struct Worker {
     /// How often each recurring operation has failed since its last success.
     failures_in_a_row: BTreeMap<RecurringKey, u32>,
     started: StartedInstances,
+    /// The last roles of the healthy instances. Only a daemon answers health checks, and it saves no worker.
+    #[serde(skip)]
+    roles: BTreeMap<String, Role>,
     /// The meta-data of agents.
     metadata: BTreeMap<Agent, AgentMetadata>,
     last_report: u64,
@@ -149,6 +153,7 @@ impl Worker {
             recurring: RecurringOperations::default(),
             failures_in_a_row: BTreeMap::new(),
             started: StartedInstances::default(),
+            roles: BTreeMap::new(),
             metadata: BTreeMap::new(),
             last_report: 0,
             unconfirmed: BTreeMap::new(),
@@ -203,6 +208,12 @@ impl Worker {
     /// Stores the meta-data of an agent.
     pub fn set_metadata(&mut self, agent: Agent, metadata: AgentMetadata) {
         self.metadata.insert(agent, metadata);
+    }
+
+    /// The meta-data of an agent, if it has been called.
+    #[must_use]
+    pub fn metadata_of(&self, agent: &Agent) -> Option<&AgentMetadata> {
+        self.metadata.get(agent)
     }
 
     /// Handles the end of a call.
@@ -482,6 +493,7 @@ impl Worker {
     fn report(&mut self, source: ReportSource, result: CallResult) {
         self.last_report += 1;
         let operation = source.operation();
+        operation.into_iter().for_each(|operation| self.note_role(operation, &result));
         let metadata = operation.and_then(Operation::agent).and_then(|agent| self.metadata.get(&agent));
         let digests = operation.zip(metadata).map(|(operation, metadata)| digests::of(operation, metadata)).unwrap_or_default();
         self.unconfirmed_recurring.extend(operation.and_then(Operation::recurring_key).map(|key| (key, self.last_report)));

@@ -72,6 +72,9 @@ impl Worker {
         work.reports.keys().filter(|&&number| number <= handled).for_each(|&number| self.confirm_report(number));
         for Monitor { operation, last } in work.monitors.values() {
             let Some(key) = operation.recurring_key() else { continue };
+            if self.open_commands().filter_map(Command::operation).all(|open| open.resource != key.resource) {
+                self.note_role(operation, &unanswered(last.0, last.1, String::new()));
+            }
             let (history, name) = (document.history(&self.node, &key.resource), key.name());
             let is_unreported = self.unconfirmed_recurring.contains_key(&key);
             let has_failed = operation.is_failure(&unanswered(last.0, last.1, String::new()));

@@ -9,6 +9,7 @@ use pengine::report::document::Role;
 use pengine::{Settings, Snapshot, base_name};
 
 use super::Worker;
+use crate::core::{CallEnd, CallResult, Operation};
 use crate::core::{Document, Now, ReportSource, Work};
 
 /// What clients need of a node.
@@ -26,6 +27,13 @@ pub enum Unavailable {
     Unknown,
     #[error("this node has no quorum, is cut off, or has to be fenced")]
     Unsure,
+    #[error("another node is lost and not fenced yet, so it may be taking over")]
+    Contested,
+    #[error("a fenced node may still be answering for the resource")]
+    TakingOver,
+    /// The answer will be known in a moment.
+    #[error("the other nodes have yet to confirm that this one is connected")]
+    Unconfirmed,
     #[error("the resource is being stopped or demoted on this node")]
     Leaving,
     #[error("the resource has failed on this node")]
@@ -37,12 +45,12 @@ pub enum Unavailable {
 }
 
 impl Worker {
-    /// Judges by the node's copy of the document, and by what only the worker knows so far.
+    /// Judges by the node's copy of the document, and by what only the worker knows so far. Returns the primitives of the service.
     ///
     /// # Errors
     ///
     /// The reason why the node doesn't provide the service.
-    pub fn serves(&self, service: &Service, document: &Document, now: Now) -> Result<(), Unavailable> {
+    pub fn serves(&self, service: &Service, document: &Document, now: Now) -> Result<BTreeSet<String>, Unavailable> {
         let cib = document.cib();
         let mut all = cib.resources().into_iter().flat_map(ElementRef::descendants);
         let resource = all.find(|at| is_resource(at.name()) && at.id() == Some(&service.resource));
@@ -62,12 +70,41 @@ impl Worker {
         }
         let mut here = status.primitives();
         here.retain(|instance| instance.nodes.iter().any(|node| node.name == self.node));
-        primitives.into_iter().try_for_each(|primitive| match here.iter().find(|at| base_name(&at.name) == primitive) {
-            None => Err(Unavailable::Inactive),
-            Some(instance) if instance.failed => Err(Unavailable::Failed),
-            Some(instance) if service.needs_primary && instance.role != Role::Promoted => Err(Unavailable::Replica),
-            Some(_) => Ok(()),
-        })
+        for &primitive in &primitives {
+            let role = match here.iter().find(|at| base_name(&at.name) == primitive) {
+                Some(instance) if instance.failed => return Err(Unavailable::Failed),
+                Some(instance) => instance.role,
+                None => self.role_until_probe(primitive, document).ok_or(Unavailable::Inactive)?,
+            };
+            if service.needs_primary && role != Role::Promoted {
+                return Err(Unavailable::Replica);
+            }
+        }
+        Ok(primitives.into_iter().map(str::to_owned).collect())
+    }
+
+    /// The last role of a primitive whose history was dropped. The cluster starts it nowhere else before the probe here has ended.
+    fn role_until_probe(&self, primitive: &str, document: &Document) -> Option<Role> {
+        let mut instances = self.roles.iter().filter(|(instance, _)| base_name(instance) == primitive);
+        instances.find(|(instance, _)| document.history(&self.node, instance).is_none()).map(|(_, &role)| role)
+    }
+
+    /// Follows the roles of the healthy instances by the results of their agents.
+    pub(super) fn note_role(&mut self, operation: &Operation, result: &CallResult) {
+        if result.end == CallEnd::Cancelled || operation.action == "notify" {
+            return;
+        }
+        let role = match (operation.action.as_str(), result.exit_status) {
+            _ if operation.is_failure(result) => None,
+            ("promote", _) | ("monitor" | "status", 8 | 191) => Some(Role::Promoted),
+            ("start" | "demote" | "migrate_from", _) | ("monitor" | "status", 0 | 190) => Some(Role::Started),
+            ("stop" | "migrate_to" | "monitor" | "status", _) => None,
+            _ => return,
+        };
+        match role {
+            Some(role) => self.roles.insert(operation.resource.clone(), role),
+            None => self.roles.remove(&operation.resource),
+        };
     }
 
     /// The document shows a stop or a failure only later, and takes a start or a promotion for done as soon as it begins.
@@ -85,7 +122,7 @@ impl Worker {
         for report in self.unconfirmed_reports() {
             if let ReportSource::Recurring { operation, .. } = &report.source
                 && primitives.contains(base_name(&operation.resource))
-                && report.result.exit_status != operation.expected
+                && operation.is_failure(&report.result)
             {
                 return Err(Unavailable::Failed);
             }

@@ -34,6 +34,8 @@ pub struct Precautions {
     pub held_stops: BTreeMap<(String, String), String>,
     /// The nodes that had the last primaries before a cold start, and that promotions wait for.
     pub awaited_primaries: Places,
+    /// The lost nodes on which a primitive can't be active, so that it doesn't wait for their fencing.
+    pub stopped_on_lost: Places,
 }
 
 /// Bans a resource from all nodes but some.

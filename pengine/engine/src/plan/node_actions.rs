@@ -151,6 +151,9 @@ fn order_resources(run: &mut SchedulerState<'_>, target: NodeId, fencing: Action
 /// Orders starts after fencing. A resource that requires fencing waits for every fencing. One that requires quorum waits only if
 /// it may be active on that node unnoticed (FENCE-26).
 fn order_starts(run: &mut SchedulerState<'_>, id: ResourceId, target: NodeId, fencing: ActionId) {
+    if run.precautions.stopped_on_lost.get(&run[id].xml_id).is_some_and(|nodes| nodes.contains(&run[target].name)) {
+        return;
+    }
     let parent = run[id].parent.filter(|&parent| run.cluster.is_anonymous_clone(parent));
     let is_known = run[id].known_on.contains(target) || parent.is_some_and(|parent| run[parent].known_on.contains(target));
     for action in run[id].actions.clone().into_iter().rev() {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use pengine::check::is_option;
 use pengine::cib::ElementRef;
 use pengine::record::Parts;
 use pengine::report::document::Role;
@@ -11,13 +12,14 @@ use regex_lite::Regex;
 
 use super::Next;
 use crate::core::attributes::{
-    INFINITY, attribute_names, has_had_update, new_value, newest_attribute, note_update, update_attribute,
+    INFINITY, attribute_names, has_had_update, new_value, newest_attribute, note_update, stored_name, update_attribute,
 };
 use crate::core::change::records::is_own_record;
 use crate::core::change::{Editor, set_option, set_permanent_attribute};
 use crate::core::configurator::ConfigurationChange;
 use crate::core::context::Context;
 use crate::core::document::base_name;
+use crate::core::executor::ExecutorInput;
 use crate::core::executor::failure_counts::{clear_fail_counts, fail_count};
 use crate::core::known_nodes::configured_nodes;
 use crate::core::storable::transient_value;
@@ -28,12 +30,16 @@ pub(super) fn answer_agent(context: &mut Context, terms: &Terms, what: &AgentReq
     if let AgentRequest::SetAttribute { name, value, .. } = what {
         terms.checks.check_attribute(name, value.as_deref())?;
     }
+    if is_switch_of_person(terms, what) {
+        context.tell(ExecutorInput::ForgetRepetitions);
+    }
     let answer = match what.clone() {
         AgentRequest::GetAttribute { name, node, lifetime } => attribute(context, &name, node.as_deref(), lifetime),
         AgentRequest::SetAttribute { lifetime: Lifetime::Forever, private: false, .. }
         | AgentRequest::SetOption { .. }
         | AgentRequest::SetUtilization { .. } => return Ok(Next::Configure(ConfigurationChange::Agent(what.clone()))),
         AgentRequest::SetAttribute { name, value, node, private, dampening, .. } => {
+            let name = stored_name(context, &name);
             let (node, value) = (context.node_name(node.as_deref()), transient_value(&name, value.as_deref())?);
             if !terms.key.as_ref().is_some_and(|key| has_had_update(context, &name, key)) {
                 update_attribute(context, &node, &name, value.as_deref(), private, dampening);
@@ -57,6 +63,17 @@ pub(super) fn answer_agent(context: &mut Context, terms: &Terms, what: &AgentReq
         }
     };
     answer.map(|answer| Next::Answer(Answer::Agent(answer)))
+}
+
+/// Whether a request ends the pauses between repeated actions, as a person's change does (EXEC-34). A script that keeps a time stamp or
+/// a load in an attribute must not end them, so only options and the modes of a node count.
+fn is_switch_of_person(terms: &Terms, what: &AgentRequest) -> bool {
+    terms.is_outside_agent()
+        && match what {
+            AgentRequest::SetAttribute { name, .. } => matches!(name.as_str(), "standby" | "maintenance"),
+            AgentRequest::SetOption { name, .. } => is_option(name),
+            _ => false,
+        }
 }
 
 /// Sets or removes the attributes of a node whose names match a regular expression.
@@ -145,7 +162,7 @@ fn attribute(context: &Context, name: &str, node: Option<&str>, lifetime: Option
     };
     let value = |node: &str| {
         let permanent = || permanent_attribute(cib, node, name);
-        let transient = || newest_attribute(context, node, name);
+        let transient = || newest_attribute(context, node, &stored_name(context, name));
         match lifetime {
             None => permanent().or_else(transient),
             Some(Lifetime::Forever) => permanent(),

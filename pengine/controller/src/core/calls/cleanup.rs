@@ -14,10 +14,13 @@ use crate::core::change::Forget;
 use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::executor::ExecutorInput;
+use crate::core::executor::failed_starts::forget_failed_starts;
 use crate::core::fencing::FencerInput;
 use crate::core::fencing::failures::failed_fencing;
+use crate::core::fencing::loops;
 use crate::core::fencing::permission::is_lost;
 use crate::core::journal::{record_outcome, record_request, record_state_before};
+use crate::core::members::restarts::postpone_cleanup;
 use crate::core::members::restarts::{clean_or_postpone, paused_nodes};
 use crate::core::recording::ORIGIN;
 use crate::core::{Answer, Caller, Document, Operation, StateChange};
@@ -44,6 +47,16 @@ pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Op
         }
     }
     changes
+}
+
+/// Ends what the cluster remembers of these primitives beside their histories, because a person takes them for repaired.
+pub(super) fn note_cleanup(context: &mut Context, primitives: &[String], node: Option<&str>) {
+    context.tell(FencerInput::DevicesCleanedUp(primitives.to_vec()));
+    forget_failed_starts(context, node, |primitive| primitives.iter().any(|known| known == primitive));
+    loops::note_cleanup(context, primitives, node);
+    if node.is_none() {
+        postpone_cleanup(context, primitives);
+    }
 }
 
 /// Whether a node is lost. One whose daemon is only restarting does not count.
@@ -75,7 +88,7 @@ pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: 
     record_state_before(context, by);
     record_outcome(context);
     record_request(context, by, format!("refresh of resource {resource}"));
-    context.tell(FencerInput::DevicesCleanedUp(primitives.clone()));
+    note_cleanup(context, &primitives, node);
     let mut nodes = nodes_to_clean(context, node);
     nodes.retain(|node| !is_to_be_fenced(context, node));
     for node in nodes {

@@ -1,7 +1,7 @@
 //! The names of the node attributes in which the cluster keeps its own records. No client may change them (ATTR-15).
 
 use pengine::cib::xml_id;
-use pengine::record::{AWAITED_DAEMON, COLD_START, FAILED_FENCING, REFUSED_MIGRATION};
+use pengine::record::{AWAITED_DAEMON, COLD_START, FAILED_FENCING, FAILED_START, LossRecord, REFUSED_MIGRATION};
 
 /// How the attributes with the incidents that were reported begin. The id of the recipient follows.
 pub const INCIDENTS: &str = "incidents-";
@@ -9,14 +9,27 @@ pub const INCIDENTS: &str = "incidents-";
 pub const FAILED_ALERT: &str = "failed-alert-";
 /// After how many milliseconds a node's watchdog resets it. The other records about the watchdog begin like this.
 pub(in crate::core) const WATCHDOG: &str = "#watchdog";
+/// Somebody has cleaned up the resource for which the node was fenced again and again.
+pub(in crate::core) const LOOP_REPAIRED: &str = "#fencing-loop-repaired";
 /// The host on which the connection of a guest is paused.
 pub(in crate::core) const PAUSED_CONNECTION: &str = "#connection-paused-on";
 
 /// Whether a transient attribute of this name is one of the records, or would take the place of one.
 #[must_use]
 pub fn is_own_record(name: &str) -> bool {
-    let records =
-        [INCIDENTS, FAILED_ALERT, WATCHDOG, PAUSED_CONNECTION, FAILED_FENCING, AWAITED_DAEMON, REFUSED_MIGRATION, COLD_START];
+    let records = [
+        INCIDENTS,
+        FAILED_ALERT,
+        WATCHDOG,
+        PAUSED_CONNECTION,
+        FAILED_FENCING,
+        AWAITED_DAEMON,
+        REFUSED_MIGRATION,
+        COLD_START,
+        FAILED_START,
+        LossRecord::ATTRIBUTE,
+        LOOP_REPAIRED,
+    ];
     records.into_iter().any(|record| begins_like(name, record))
 }
 

@@ -5,6 +5,7 @@ pub(super) mod guard;
 mod held_changes;
 mod monitor_settings;
 pub(super) mod own_settings;
+mod queue;
 pub(super) mod removal;
 mod replaced_agents;
 mod restoration;
@@ -23,6 +24,7 @@ use super::calls::agents::configure_for_agent;
 use super::change::{self, Move};
 use super::context::Context;
 use super::document::Draft;
+use super::executor::failed_starts::forget_failed_starts_of_changed;
 use super::executor::removed_order::note_stop_order;
 use super::fencing::FencerInput;
 use super::fencing::failures::{fences_differently, has_fence_devices_of};
@@ -36,7 +38,7 @@ use super::option::align_renamed_options;
 use super::remotes::removal::check_removed_remotes;
 use super::storable::{check_configuration, keep_masked_secrets};
 use super::version_of;
-use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StartState, StateChange, Terms};
+use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StartState, StateChange, Terms, Urgency};
 use crate::rejection::{Aftermath, Rejection, Risk, StuckRemoval};
 use guard::check_findings;
 use held_changes::HeldChanges;
@@ -54,6 +56,9 @@ pub(super) struct PendingChange {
     terms: Terms,
     change: ConfigurationChange,
     stage: Stage,
+    /// The changes that are saved together with it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    merged: Vec<PendingChange>,
 }
 
 /// The place of a change in a removal of running resources.
@@ -61,6 +66,8 @@ pub(super) struct PendingChange {
 enum Stage {
     /// It is as it was requested. If it removes running resources, these stop first.
     Requested,
+    /// The same, but it was refused together with other changes, and is tried by itself now.
+    Alone,
     /// They have stopped.
     AfterStops,
     /// It takes their stops back, and the caller gets this answer then.
@@ -69,7 +76,7 @@ enum Stage {
 
 impl PendingChange {
     pub(super) fn new(address: Option<Address>, by: Caller, terms: Terms, change: ConfigurationChange) -> Self {
-        Self { address, by, terms, change, stage: Stage::Requested }
+        Self { address, by, terms, change, stage: Stage::Requested, merged: Vec::new() }
     }
 
     /// The answer when it has been made, or has failed.
@@ -98,7 +105,9 @@ impl PendingChange {
     }
 
     fn reply(&self, context: &mut Context, result: Result<Version, Rejection>) {
-        context.reply_to(self.address, self.answer(result));
+        for part in std::iter::once(self).chain(&self.merged) {
+            context.reply_to(part.address, part.answer(result.clone()));
+        }
     }
 }
 
@@ -206,14 +215,19 @@ impl Configurator {
         self.current.as_ref().map(|(_, draft)| draft.version)
     }
 
-    /// Whether an agent or the cluster itself waits for the change that is being saved, or behind it.
-    pub(super) fn is_save_urgent(&self) -> bool {
-        self.current.iter().map(|(pending, _)| pending).chain(&self.waiting).any(|pending| !pending.change.is_by_person())
+    /// Whether the change that is being saved must not wait long for a disk: it is no person's, or a recovery waits behind it. What a
+    /// monitor records can wait, because its timeout stands still meanwhile (EXEC-39). During a start, a stop or a promotion, any record
+    /// may be that agent's.
+    pub(super) fn is_save_urgent(&self, context: &Context) -> bool {
+        let is_recovering = context.commands.operations().any(|operation| operation.changes_role());
+        let holds_up_recovery =
+            |pending: &PendingChange| !pending.change.is_by_person() && (is_recovering || pending.urgency() > Urgency::Routine);
+        self.current.iter().any(|(pending, _)| !pending.change.is_by_person()) || self.waiting.iter().any(holds_up_recovery)
     }
 
     /// Takes the next change, unless one is being saved.
     fn take_next(&mut self) -> Option<PendingChange> {
-        if self.current.is_some() { None } else { self.waiting.pop_front() }
+        if self.current.is_some() { None } else { queue::take(&mut self.waiting) }
     }
 
     /// Takes the change with this version, because saving it has ended.
@@ -239,7 +253,7 @@ impl Configurator {
         {
             return pending.reply(context, Err(refusal));
         }
-        self.waiting.push_back(pending);
+        queue::add(&mut self.waiting, pending);
         self.save_next(context);
     }
 
@@ -295,7 +309,7 @@ impl Configurator {
                 }
                 check_stoppable(context, &pending, &draft.cib).map(|()| draft)
             };
-            match draft(context, &pending.change).and_then(check) {
+            match draft_with(context, &pending.change, &pending.merged).and_then(check) {
                 Ok(draft) if !self.needs_saving(context, &pending, &draft) => {
                     // If corrections have undone the whole change, a success would be a lie.
                     let result = if pending.change.is_by_person() && !draft.corrections.is_empty() {
@@ -313,6 +327,11 @@ impl Configurator {
                     draft.sign(pending.by.author.as_ref(), node, context.now.epoch_s);
                     context.emit(CoreOutput::Save { version: draft.version, xml: draft.configuration() });
                     self.current = Some((pending, draft));
+                }
+                Err(_) if !pending.merged.is_empty() => {
+                    for part in pending.into_parts().into_iter().rev() {
+                        self.waiting.push_front(part);
+                    }
                 }
                 Err(refusal) => {
                     let refusal = if pending.by.limited.is_some() { without_names(refusal) } else { refusal };
@@ -341,6 +360,9 @@ impl Configurator {
         let remotes = context.document.remotes().to_vec();
         if result.is_ok() {
             note_stop_order(context, &draft.cib);
+            if pending.change.is_by_person() {
+                forget_failed_starts_of_changed(context, &draft.cib);
+            }
             // Somebody may have repaired the fencing.
             if context.situation.fencing_fails && !has_fence_devices_of(context, &context.document.with_configuration(&draft.cib))
             {
@@ -449,6 +471,11 @@ fn raises_version(context: &Context, pending: &PendingChange) -> bool {
 
 /// The document with a change in it.
 pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<Draft, Rejection> {
+    draft_with(context, change, &[])
+}
+
+/// The same with further changes of agents.
+fn draft_with(context: &Context, change: &ConfigurationChange, merged: &[PendingChange]) -> Result<Draft, Rejection> {
     let present = context.document.version();
     let mut reconciliation = Reconciliation::Change(context.document.cib());
     let mut corrections = Vec::new();
@@ -462,6 +489,11 @@ pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<D
             ConfigurationChange::Agent(request) => configure_for_agent(context, cib, request)?,
             ConfigurationChange::StartState { node, state } => state.write(context, cib, node)?,
             ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
+        }
+        for part in merged {
+            if let ConfigurationChange::Agent(request) = &part.change {
+                configure_for_agent(context, cib, request)?;
+            }
         }
         keep_masked_secrets(context.document.cib(), cib)?;
         check_configuration(context.document.cib(), cib, context.now.epoch_s)?;

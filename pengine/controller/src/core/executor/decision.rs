@@ -130,6 +130,8 @@ impl Executor {
         } else {
             (plan, Vec::new())
         };
+        // One that only retries a fencing has not been interrupted, and must not go on beside the new one.
+        self.transitions.abort(&cause);
         self.transitions.replace_current();
         if plan.steps.is_empty() || self.postpone_repeated(context, fencer, &plan) {
             if context.journal.is_waiting() {
@@ -172,7 +174,10 @@ impl Executor {
     /// Postpones a plan that only repeats actions without lasting effect. Returns whether it did.
     fn postpone_repeated(&mut self, context: &mut Context, fencer: &Fencer, plan: &Plan) -> bool {
         let (now, longest_s) = (context.now, recheck_interval_s(context).unwrap_or(RECHECK_S));
-        let can_begin = |step: &PlanStep| step.fencing().is_none() || !fencer.is_delayed(step.node().unwrap_or_default(), now);
+        let can_begin = |step: &PlanStep| {
+            let target = step.node().unwrap_or_default();
+            step.fencing().is_none() || !fencer.is_delayed(target, now) && !context.shared.fencing.is_fencing(target)
+        };
         let longest_ms = u64::try_from(longest_s).unwrap_or(0) * 1000;
         let Some(postponement) = self.backoff.postpone_repeated(plan, can_begin, now.monotonic_ms, longest_ms) else {
             return false;

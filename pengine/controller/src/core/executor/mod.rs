@@ -6,6 +6,7 @@ mod decision;
 mod decision_timer;
 pub(super) mod demotions;
 mod due_restarts;
+pub(super) mod failed_starts;
 pub(super) mod failure_counts;
 mod independence;
 mod last_primaries;
@@ -23,10 +24,13 @@ mod unfencing_cycles;
 use std::collections::BTreeSet;
 
 use pengine::Planner;
+use pengine::careful::PlanStep;
 use pengine_control::{Happening, TransitionState, TransitionStatus, Version};
 use serde::{Deserialize, Serialize};
 
 use super::context::Context;
+use super::fencing::holds_up_decisions;
+use super::members::losses::is_left_behind;
 use super::members::restarts::awaited_daemons;
 use super::open_commands::Purpose;
 use super::remotes::reconnection::is_reconnecting;
@@ -97,6 +101,12 @@ pub(super) enum ExecutorInput {
     SendInheritedNotifications,
     /// Members are gone. The transitions end here, except for the notifications that they owe.
     BeginTerm,
+}
+
+/// Whether a transition has done all that it can without a fencing that has failed before. Such an attempt may take minutes (STON-51).
+fn only_retries_fencing(context: &Context, runner: &TransitionRunner) -> bool {
+    let is_retry = |step: &PlanStep| step.fencing().is_some() && step.node().is_some_and(|node| is_left_behind(context, node));
+    context.shared.fencing.is_active() && runner.last_running_steps().is_some_and(|mut steps| steps.all(is_retry))
 }
 
 impl Executor {
@@ -181,9 +191,11 @@ impl Executor {
     /// When the next decision is made, in milliseconds; none while something has to end first. Agents that are running get a moment to
     /// end. After that, a decision is made for everything that doesn't depend on them.
     pub fn next_decision(&self, context: &Context) -> Option<u64> {
-        let has_to_wait = context.shared.fencing.is_active()
-            || self.transitions.current().is_some_and(|runner| runner.abort_cause().is_none())
-            || context.commands.has_fencing();
+        let has_to_wait = holds_up_decisions(context)
+            || self
+                .transitions
+                .current()
+                .is_some_and(|runner| runner.abort_cause().is_none() && !only_retries_fencing(context, runner));
         let due_ms = self.timer.deadline(self.is_busy(context)).filter(|_| !has_to_wait && !is_reconnecting(context))?;
         Some(due_ms.max(awaited_daemons(context).into_values().min().unwrap_or(0)))
     }

@@ -6,10 +6,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::careful::{Plan, PlanStep, Precedence, StepWork, Verb};
 use serde::{Deserialize, Serialize};
 
+use crate::core::Urgency;
 use crate::core::load::{Demand, Limits, Load};
 
 /// The priority of actions that belong to finished ones, such as notifications.
 const INFINITE_PRIORITY: i32 = 1_000_000;
+
+/// The priority of the probes and first monitors that no urgent action waits for.
+const LEAST_PRIORITY: i32 = -INFINITE_PRIORITY;
+
+/// The priorities and indexes of actions, by the nodes that they need, the most urgent first.
+type Queues = BTreeMap<Option<Demand>, BTreeSet<(Reverse<i32>, usize)>>;
 
 /// The state of an action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -30,8 +37,11 @@ pub struct TransitionRunner {
     missing: Vec<usize>,
     /// The steps that wait for an action, by its number.
     dependents: BTreeMap<u32, Vec<usize>>,
-    /// Actions that may start, by the nodes that they need, the most urgent first.
-    ready: BTreeMap<Option<Demand>, BTreeSet<(Reverse<i32>, usize)>>,
+    /// The actions that may start, except for routine ones.
+    ready: Queues,
+    /// The probes and first monitors that may start. They have less room, and must not keep the others from being seen.
+    #[serde(default)]
+    ready_routine: Queues,
     running: usize,
     done: usize,
     /// Why no new actions start, except notifications about finished ones.
@@ -43,7 +53,8 @@ pub struct TransitionRunner {
 impl TransitionRunner {
     /// A transition that has not started. `orderings` add to the inputs of the steps.
     #[must_use]
-    pub fn new(number: u32, plan: Plan, orderings: Vec<Precedence>, limits: Limits) -> Self {
+    pub fn new(number: u32, mut plan: Plan, orderings: Vec<Precedence>, limits: Limits) -> Self {
+        put_idle_monitors_last(&mut plan, &orderings);
         let mut dependents: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
         for (at, step) in plan.steps.iter().enumerate() {
             for &input in &step.inputs {
@@ -62,6 +73,7 @@ impl TransitionRunner {
             missing,
             dependents,
             ready: BTreeMap::new(),
+            ready_routine: BTreeMap::new(),
             running: 0,
             done: 0,
             aborted: None,
@@ -81,7 +93,12 @@ impl TransitionRunner {
         if self.is_halted || self.aborted.is_some() && !self.only_notifies(priority, at) {
             return;
         }
-        self.ready.entry(self.step(at).and_then(Demand::of_step)).or_default().insert((Reverse(priority), at));
+        let (demand, urgency) = (Demand::of_step(&self.plan.steps[at]), urgency_of(&self.plan.steps[at]));
+        self.queues_mut(urgency).entry(demand).or_default().insert((Reverse(priority), at));
+    }
+
+    fn queues_mut(&mut self, urgency: Urgency) -> &mut Queues {
+        if urgency == Urgency::Routine { &mut self.ready_routine } else { &mut self.ready }
     }
 
     /// The transition's number.
@@ -120,6 +137,7 @@ impl TransitionRunner {
             return;
         }
         self.aborted = Some(cause.to_owned());
+        self.ready_routine.clear();
         let ready = std::mem::take(&mut self.ready);
         for (queue, mut waiting) in ready {
             waiting.retain(|&(Reverse(priority), at)| self.only_notifies(priority, at));
@@ -139,7 +157,14 @@ impl TransitionRunner {
     /// Whether no action runs, and none can start.
     #[must_use]
     pub fn is_over(&self) -> bool {
-        self.running == 0 && self.ready.is_empty()
+        self.running == 0 && self.ready.is_empty() && self.ready_routine.is_empty()
+    }
+
+    /// The actions that are running, if no other can start.
+    pub fn last_running_steps(&self) -> Option<impl Iterator<Item = &PlanStep>> {
+        let steps = self.plan.steps.iter().zip(&self.states);
+        let running = steps.filter(|(_, state)| **state == ActionState::Running).map(|(step, _)| step);
+        (self.ready.is_empty() && self.ready_routine.is_empty()).then_some(running)
     }
 
     /// Whether an action calls no agent, or only tells an instance about something that has ended (NODE-30).
@@ -150,7 +175,7 @@ impl TransitionRunner {
 
     /// The actions that wait only for room on their nodes.
     pub fn ready_steps(&self) -> impl Iterator<Item = &PlanStep> {
-        self.ready.values().flatten().filter_map(|&(_, at)| self.step(at))
+        self.ready.values().chain(self.ready_routine.values()).flatten().filter_map(|&(_, at)| self.step(at))
     }
 
     /// The actions that have succeeded or failed.
@@ -185,21 +210,31 @@ impl TransitionRunner {
 
     /// Starts the most urgent action that may start, and returns its index.
     pub fn start_next(&mut self, load: &Load) -> Option<usize> {
-        let has_room = |demand: &Demand| load.has_room(demand, &self.limits);
-        let queues = self.ready.iter().filter(|(demand, _)| demand.as_ref().is_none_or(has_room));
-        let (next, queue) = queues.filter_map(|(queue, waiting)| Some((*waiting.first()?, queue.clone()))).min()?;
-        self.take(next, &queue);
+        let mut first: Option<((Reverse<i32>, usize), Urgency, &Option<Demand>)> = None;
+        for (urgency, queues) in [(Urgency::Recovery, &self.ready), (Urgency::Routine, &self.ready_routine)] {
+            for (demand, waiting) in queues {
+                if let Some(&next) = waiting.first()
+                    && first.is_none_or(|(known, ..)| next < known)
+                    && demand.as_ref().is_none_or(|demand| load.has_room(demand, urgency, &self.limits))
+                {
+                    first = Some((next, urgency, demand));
+                }
+            }
+        }
+        let (next, urgency, queue) = first?;
+        self.take(next, urgency, &queue.clone());
         let (_, at) = next;
         self.states[at] = ActionState::Running;
         self.running += 1;
         Some(at)
     }
 
-    fn take(&mut self, next: (Reverse<i32>, usize), queue: &Option<Demand>) {
-        if let Some(waiting) = self.ready.get_mut(queue) {
+    fn take(&mut self, next: (Reverse<i32>, usize), urgency: Urgency, queue: &Option<Demand>) {
+        let queues = self.queues_mut(urgency);
+        if let Some(waiting) = queues.get_mut(queue) {
             waiting.remove(&next);
             if waiting.is_empty() {
-                self.ready.remove(queue);
+                queues.remove(queue);
             }
         }
     }
@@ -224,6 +259,23 @@ impl TransitionRunner {
             if self.missing[waiting] == 0 {
                 self.make_ready(waiting);
             }
+        }
+    }
+}
+
+fn urgency_of(step: &PlanStep) -> Urgency {
+    if step.verb == Verb::Monitor && step.call().is_some() { Urgency::Routine } else { Urgency::Recovery }
+}
+
+/// A node that joins has a probe for each resource. Those that a recovery waits for must not stand at the end of that queue (EXEC-38).
+fn put_idle_monitors_last(plan: &mut Plan, orderings: &[Precedence]) {
+    let is_urgent = |step: &PlanStep| urgency_of(step) > Urgency::Routine && !matches!(step.work, StepWork::Milestone);
+    let mut urgent = Vec::from_iter(plan.steps.iter().filter(|step| is_urgent(step)).map(|step| step.id));
+    urgent.extend(orderings.iter().filter(|&&(_, then)| plan.steps.get(then).is_some_and(is_urgent)).map(|&(first, _)| first));
+    let awaited = plan.inputs().reach(&urgent);
+    for step in &mut plan.steps {
+        if urgency_of(step) == Urgency::Routine && !awaited.contains(&step.id) {
+            step.priority = LEAST_PRIORITY;
         }
     }
 }

@@ -16,6 +16,11 @@ pub(super) fn stays_off(device: &FenceDevice) -> bool {
 /// The call that lets a device do an action to its target.
 pub(super) fn call(used: &DeviceUse<'_>, target: &str, user: &str, action: &str, timeout_ms: u32) -> AgentCall {
     let mut parameters = used.device.parameters.clone();
+    // Sites raise only the timeout of the action that they expect, but the cluster may choose `off` in its place (STON-28).
+    let timeout_ms = match action {
+        "off" => timeout_ms.max(action_timeout_ms(&parameters, "reboot").unwrap_or(0)),
+        _ => timeout_ms,
+    };
     let ours = [
         (AgentCall::TARGET, target.to_owned()),
         (AgentCall::TARGET_PORT, used.port.clone()),

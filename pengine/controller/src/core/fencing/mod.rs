@@ -9,6 +9,7 @@ pub(super) mod failures;
 pub(super) mod inquiries;
 pub(super) mod loops;
 mod members;
+pub(super) mod missing_sbd;
 pub(super) mod permission;
 mod procedure;
 mod race;
@@ -43,6 +44,8 @@ use crate::core::executor::ExecutorInput;
 use crate::core::executor::notifications::note_success;
 use crate::core::fencing::requests::reply_after;
 use crate::core::fencing::requests::take_back_terminate;
+use crate::core::members::losses::is_left_behind;
+use crate::core::members::restarts::lost_nodes;
 use failures::FencingFailures;
 use inquiries::Inquiries;
 use procedure::{Activity, Options};
@@ -168,9 +171,9 @@ impl Fencer {
         }
     }
 
-    /// The earliest time for a decision, in milliseconds.
-    pub fn delays_decisions_until(&self) -> u64 {
-        self.inquiries.wait_until_ms().unwrap_or(0)
+    /// The earliest time for a decision, in milliseconds. The fencing of a lost node doesn't wait for inquiries.
+    pub fn delays_decisions_until(&self, context: &Context) -> u64 {
+        self.inquiries.wait_until_ms().filter(|_| lost_nodes(context).next().is_none()).unwrap_or(0)
     }
 
     /// Whether the next attempt to fence a node must wait.
@@ -219,10 +222,24 @@ impl Fencer {
             let time = (UNFENCED.to_owned(), context.now.epoch_s.to_string());
             fencing.options.unfencing_attributes = [time].into_iter().chain(order.digests).collect();
         }
+        if is_left_behind(context, target) {
+            self.release_earlier_actions(context, &mut fencing);
+        }
         fencing.actions.push(action);
         self.waiters.push((fencing.record.id.clone(), Waiter::Action(place)));
         share_fencing(context, fencing);
         self.continue_fencing(context);
+    }
+
+    /// Lets the transitions end that a newer one has replaced during a fencing. They would pile up, and each would send its notifications.
+    fn release_earlier_actions(&mut self, context: &mut Context, fencing: &mut Fencing) {
+        fencing.actions.clear();
+        let is_earlier = |(id, waiter): &mut (FencingId, Waiter)| *id == fencing.record.id && matches!(waiter, Waiter::Action(_));
+        for (_, waiter) in self.waiters.extract_if(.., is_earlier) {
+            if let Waiter::Action(place) = waiter {
+                context.tell(ExecutorInput::ActionEnded { place, success: false });
+            }
+        }
     }
 
     /// The same action for the target if it is under way (STON-39), or else a new one. The caller shares it.
@@ -296,6 +313,10 @@ impl Fencer {
         }
         if !actions.is_empty() {
             self.record_failed_fencing(context, &record.target, failures, &cause);
+            // What doesn't depend on this node must not wait for the next attempt (STON-51).
+            if is_left_behind(context, &record.target) {
+                context.decide_after(0, &cause);
+            }
             context.tell(ExecutorInput::Abort { cause });
         }
         context.publish(Happening::Failed {
@@ -350,6 +371,12 @@ fn share_fencing(context: &mut Context, fencing: Fencing) {
     if !context.shared.fencing.active().contains(&fencing) {
         context.share(SharedChange::Fencing(FencingChange::Progressed(Box::new(fencing))));
     }
+}
+
+/// Whether decisions have to wait for a fencing that is under way.
+pub(super) fn holds_up_decisions(context: &Context) -> bool {
+    let of_fencings = context.shared.fencing.active().iter().map(|fencing| fencing.record.target.as_str());
+    of_fencings.chain(context.commands.fencing_targets()).any(|target| !is_left_behind(context, target))
 }
 
 /// The actions of transitions that wait for fencing.

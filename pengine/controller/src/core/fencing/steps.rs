@@ -9,6 +9,7 @@ use pengine_control::Happening;
 
 use super::attempt::{self, Step};
 use super::members::reason_to_call_off;
+use super::missing_sbd;
 use super::procedure::{ASK_AUTOMATIC, Activity, Fencing, IS_AUTOMATIC, has_succeeded, reason_of};
 use super::self_reset::{begin_self_reset, wait_for_reset};
 use super::{Fencer, UNFENCE, device, fence_setup, key, share_fencing};
@@ -151,6 +152,11 @@ fn begin_step(context: &mut Context, fencing: &mut Fencing, step: &Step, devices
             _ => fencing.give_up_attempt(id, devices.obstacle(id, &fencing.record.target)),
         };
     };
+    let target = &fencing.record.target;
+    let is_strike = matches!(step, Step::Act(..)) && !fencing.record.unfences();
+    if is_strike && used.device.agent == missing_sbd::SBD_AGENT && missing_sbd::lacks_sbd(context, target) {
+        return fencing.give_up_attempt(id, missing_sbd::reason(target));
+    }
     let action = match step {
         Step::CheckAutomatic(_) => Some(ASK_AUTOMATIC),
         Step::Check(_) => used.check,

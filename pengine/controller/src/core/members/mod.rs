@@ -2,6 +2,7 @@
 
 pub(super) mod changes;
 pub(super) mod continuation;
+pub(super) mod losses;
 pub(super) mod memo;
 mod missed_changes;
 pub(super) mod older_nodes;
@@ -14,7 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use super::known_nodes::KnownNodes;
 use super::shared::KeptState;
-use super::{CorosyncState, Document, Membership, NodeDetails, NodeList, Takeover};
+use super::{Continuity, CorosyncState, Document, Membership, NodeDetails, NodeList, Takeover};
 
 /// What the coordinator knows about the nodes beside the document.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -35,6 +36,9 @@ pub(super) struct Members {
     /// See [`Takeover::last_contact_ms`].
     #[serde(skip)]
     last_contact_ms: Option<u64>,
+    /// It is unbroken once this coordinator has handled its first membership.
+    #[serde(skip)]
+    continuity: Continuity,
     /// Since when there has been no quorum, in milliseconds. None if there was quorum since the daemon was started.
     without_quorum_since: Option<u64>,
     /// The nodes that want to leave the cluster.
@@ -57,6 +61,7 @@ impl Members {
             awaits_daemons: takeover.awaits_daemons,
             lacks_remotes: takeover.lacks_remotes,
             last_contact_ms: takeover.last_contact_ms,
+            continuity: takeover.continuity,
             without_quorum_since,
             leaving: BTreeSet::new(),
             departed: BTreeSet::new(),

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::cib::parse_interval_ms;
-use pengine::record::{AWAITED_DAEMON, FAILED_FENCING};
+use pengine::record::{AWAITED_DAEMON, FAILED_FENCING, LossRecord};
 use pengine_control::Happening;
 
 use super::changes::has_unseen_pending_node;
@@ -85,6 +85,23 @@ pub(in crate::core) fn clean_or_postpone(context: &mut Context, change: StateCha
     }
 }
 
+/// Lets a cleanup of all nodes reach those whose daemons are away for longer than the cluster waits. Their next daemons would bring the
+/// failures back. Until then nothing changes, because a failure may be the reason to fence the node.
+pub(in crate::core) fn postpone_cleanup(context: &mut Context, primitives: &[String]) {
+    let paused = paused_nodes(context);
+    let away = lost_nodes(context).filter(|node| is_counted(context, node) && !paused.contains(node));
+    for node in Vec::from_iter(away.map(str::to_owned)) {
+        change_restart(context, &node, |restart| {
+            for resource in primitives.iter().cloned() {
+                let change = StateChange::FailuresForgotten { resource, node: Some(node.clone()) };
+                if !restart.postponed.contains(&change) {
+                    restart.postponed.push(change);
+                }
+            }
+        });
+    }
+}
+
 fn make_postponed_changes(context: &mut Context) {
     for (host, restart) in context.shared.restarts.clone() {
         if restart.postponed.is_empty() || !context.members.online().has(&host) {
@@ -93,7 +110,8 @@ fn make_postponed_changes(context: &mut Context) {
         for change in restart.postponed {
             // A remote node that has got another host meanwhile was probed by that one.
             let is_here = |node: &str| node == host || context.host_of(node) == Some(&host);
-            if matches!(&change, StateChange::Forgotten { node: Some(node), .. } if is_here(node)) {
+            if matches!(&change, StateChange::Forgotten { node: Some(node), .. } | StateChange::FailuresForgotten { node: Some(node), .. } if is_here(node))
+            {
                 context.change_state(change);
             }
         }
@@ -106,7 +124,7 @@ pub(super) fn end_pauses_of_lost_nodes(context: &mut Context) {
     let online = context.document.online_members();
     let is_lost = |node: &&String| online.iter().all(|member| member.name != **node) && !is_counted(context, node);
     for node in context.shared.reports.keys().filter(is_lost).cloned().collect::<Vec<_>>() {
-        let is_for_fencing = |name: &str| name.starts_with(WATCHDOG) || name.starts_with(FAILED_FENCING);
+        let is_for_fencing = |name: &str| name.starts_with(WATCHDOG) || [FAILED_FENCING, LossRecord::ATTRIBUTE].contains(&name);
         let names = transient_attributes(context.document.cib(), &node).map(|(name, _)| name.to_owned());
         for name in names.filter(|name| !is_for_fencing(name)).collect::<Vec<_>>() {
             set_transient_attribute(context, &node, &name, None);
@@ -166,7 +184,7 @@ fn is_counted(context: &Context, node: &str) -> bool {
 }
 
 /// The nodes that are missing, and neither down nor fenced.
-fn lost_nodes(context: &Context) -> impl Iterator<Item = &str> {
+pub(in crate::core) fn lost_nodes(context: &Context) -> impl Iterator<Item = &str> {
     let expected = node_states(context.document.cib()).filter(|state| state.attr("expected") == Some("member"));
     expected.filter_map(|state| state.attr("uname")).filter(|name| !context.members.online().has(name))
 }

@@ -10,8 +10,8 @@ use pengine_control::{FailedFencing, ProblemKind, TransitionState};
 use super::Overview;
 use crate::core::attributes::newest_attribute;
 use crate::core::change::records::FAILED_ALERT;
-use crate::core::fencing::loops;
 use crate::core::fencing::self_reset::{short_message_waits, useless_watchdogs};
+use crate::core::fencing::{loops, missing_sbd};
 use crate::core::known_nodes::configured_nodes;
 use crate::core::members::changes::is_pending;
 use crate::core::members::restarts::awaited_daemons;
@@ -52,6 +52,7 @@ impl Overview<'_> {
         let obstacles = obstacles::in_cluster(self.context, self.context.document.cib());
         verdict.extend(obstacles.iter().map(|obstacle| Issue::reported(&obstacle.problem(), false)));
         verdict.extend(short_message_waits(self.context).iter().map(|short| Issue::reported(&short.problem(), false)));
+        verdict.extend(missing_sbd::problems(self.context).iter().map(|problem| Issue::reported(problem, false)));
         let is_unfenced = self.context.settings.has_cluster && self.context.document.is_off(ClusterOption::FencingEnabled);
         let notes =
             unheeded_options(self.context.document.cib()).map(unheeded).chain(is_unfenced.then_some(IssueKind::FencingDisabled));

@@ -43,6 +43,9 @@ pub struct JoinedDaemon {
     /// It doesn't wait for sbd's next query when its node becomes unfit (IPC-21). Versions before 0.1.3 do.
     #[serde(default)]
     pub tells_sbd_at_once: bool,
+    /// See [`NodeDetails::lacks_sbd`](crate::core::NodeDetails::lacks_sbd).
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub lacks_sbd: bool,
 }
 
 /// A change of what all nodes know about fencing.
@@ -81,6 +84,13 @@ impl SharedFencing {
 
     pub(crate) fn history(&self) -> &[FencingRecord] {
         &self.history
+    }
+
+    /// When a node other than this one was last fenced, in seconds since the epoch.
+    #[must_use]
+    pub fn last_success_beside(&self, node: &str) -> Option<i64> {
+        let of_others = self.history.iter().filter(|record| !record.is_for(node) && !record.unfences());
+        of_others.filter_map(FencingRecord::succeeded_at).max()
     }
 
     /// The last daemon of a node that has joined.

@@ -136,7 +136,17 @@ impl<C: Coordinator> Bench<C> {
         let daemon = |node: &&str| {
             let run = self.runs.get(node).unwrap_or(node).to_string();
             let (has_watchdog, tells_sbd_at_once) = (self.watchdog_ms.is_some(), !self.old_nodes.contains(node));
-            (node.to_string(), JoinedDaemon { run, boot: None, has_watchdog, runs_nothing: true, tells_sbd_at_once })
+            (
+                node.to_string(),
+                JoinedDaemon {
+                    run,
+                    boot: None,
+                    has_watchdog,
+                    runs_nothing: true,
+                    tells_sbd_at_once,
+                    lacks_sbd: self.details.lacks_sbd,
+                },
+            )
         };
         shared.fencing.note_joins(nodes.iter().map(daemon).collect(), &[].into());
         let watchdogs = nodes.iter().filter_map(|node| Some((node.to_string(), self.watchdog_ms?))).collect();

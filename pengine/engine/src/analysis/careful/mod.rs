@@ -25,6 +25,7 @@ mod restarted_primaries;
 mod second_primaries;
 mod step;
 mod surplus_primaries;
+mod unfenced_nodes;
 
 pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed_promotion};
 pub(crate) use fencing_first::starts_of_group;
@@ -32,7 +33,8 @@ pub use idle_remotes::Idleness;
 pub use placement::Relocation;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
 pub use placement::repair::AvoidableLoss;
-pub(crate) use placement::repair::MAKE_ROOM;
+#[doc(hidden)]
+pub use placement::repair::MAKE_ROOM;
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
@@ -129,6 +131,7 @@ impl<'c> Schedule<'c> {
         // Each builds on those before it. What can't move has to be known before anything is placed around it.
         let precautions = [
             Self::with_repeated_stops,
+            Self::without_hopeless_waits,
             Self::with_contained_probes,
             Self::with_bans,
             Self::with_awaited_primaries,
@@ -194,6 +197,7 @@ impl<'c> Schedule<'c> {
             || !blocked_instances::started_again(cluster).is_empty()
             || !idle_remotes::all(self.run.cib, cluster).is_empty()
             || refusals::has_any(cluster)
+            || unfenced_nodes::has_any(cluster)
             || self.may_start_without_data()
             || migrations::is_any_diverted(cluster)
             || placement::rebalance::requests(cluster).next().is_some()

@@ -53,6 +53,7 @@ pub struct FenceSetup {
     has_watchdogs: bool,
     has_watchdog_timeout: bool,
     ignores_quorum: bool,
+    reboots: bool,
     /// The `priority-fencing-delay` of the nodes that it favours in milliseconds, by their names in lower case.
     priority_delays: BTreeMap<String, u64>,
     /// What the coordinator has recorded, by the names of nodes in lower case.
@@ -114,6 +115,7 @@ impl FenceSetup {
             has_watchdogs: options.have_watchdog,
             has_watchdog_timeout: watchdog::timeout_ms(options).is_some(),
             priority_delays: race::priority_delays(&run.cluster),
+            reboots: options.fencing_action == "reboot",
             ignores_quorum: options.no_quorum_policy == NoQuorumPolicy::Ignore,
         }
     }
@@ -213,6 +215,25 @@ impl FenceSetup {
     #[must_use]
     pub fn unfences(&self, id: &str) -> bool {
         self.unfencing.contains(id)
+    }
+
+    /// The agents that may fence a node, if the configuration lets them all reboot it. None if the node may stay on, as it does when it
+    /// is only cut off from its storage or its network.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn power_agents(&self, target: &str) -> Option<BTreeSet<&str>> {
+        let mut agents = BTreeSet::new();
+        for id in
+            self.ways(target).iter().flatten().filter(|id| self.is_enabled && !self.is_watchdog(id) && !self.needs_another(id))
+        {
+            let Some(device) = self.devices.get(id).map(|device| &device.general.device) else { continue };
+            let reboots = self.reboots && device.parameters.get("pcmk_reboot_action").is_none_or(|action| action == "reboot");
+            if !reboots || self.unfences(id) {
+                return None;
+            }
+            agents.insert(device.agent.as_str());
+        }
+        Some(agents)
     }
 
     /// Whether a device in a level stands for the nodes' own watchdogs.

@@ -90,6 +90,9 @@ pub fn remembers_failures(attribute: &str, resource: &str) -> bool {
 #[doc(hidden)]
 pub const REFUSED_MIGRATION: &str = "#migration-refused-";
 
+/// How the transient attribute begins that says that a start has failed on a node. It outlasts `failure-timeout`. The primitive follows.
+pub const FAILED_START: &str = "#failed-start-";
+
 /// How the transient attribute begins that says that a database has had no primary since the cluster started. Its primitive follows.
 pub const COLD_START: &str = "#cold-start-";
 

@@ -6,6 +6,7 @@ mod configured_nodes;
 mod entry;
 mod failure;
 mod histories;
+mod loss;
 mod outcome;
 mod parts;
 mod remotes;
@@ -19,13 +20,16 @@ pub use crate::actions::digest::parameter_digest;
 pub use crate::cib::is_instance;
 #[doc(hidden)]
 pub use crate::read::history::result::EntryResult;
+pub use crate::read::status::attributes::REPORTED_CAPACITY;
 pub(crate) use entry::LAST_ENTRY;
 #[doc(hidden)]
 pub use entry::{Entry, has_failed_stop, has_healed_failure, last_entry};
 #[doc(hidden)]
-pub use failure::{AWAITED_DAEMON, COLD_START, FAILED_FENCING, LAST_PRIMARY, nodes_with_attribute};
+pub use failure::{AWAITED_DAEMON, COLD_START, FAILED_FENCING, FAILED_START, LAST_PRIMARY, nodes_with_attribute};
 pub use failure::{Failure, REFUSED_MIGRATION, last_failure_entry, remembers_failures};
 pub use histories::{History, HistoryId};
+#[doc(hidden)]
+pub use loss::LossRecord;
 pub(crate) use outcome::OWN_ORIGIN;
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
 #[doc(hidden)]

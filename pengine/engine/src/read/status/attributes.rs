@@ -3,6 +3,9 @@
 use crate::cib::{ElementRef, IdScope, NameValues, NextChange, read_sets};
 use crate::model::{NodeId, SchedulerState};
 
+/// The start of the name of a transient attribute that is a capacity of its node (ATTR-16).
+pub const REPORTED_CAPACITY: &str = "#utilization-";
+
 /// Adds the built-in attributes and those in an element. Transient attributes overwrite existing ones, permanent ones don't.
 pub fn add_attributes(run: &mut SchedulerState<'_>, node: NodeId, element: ElementRef<'_>, overwrite: bool) {
     add_built_in(run, node);
@@ -50,6 +53,11 @@ fn add_sets(run: &mut SchedulerState<'_>, node: NodeId, element: ElementRef<'_>,
     if overwrite {
         let mut transient = NameValues::default();
         read("instance_attributes", &mut transient);
+        for (name, value) in transient.iter() {
+            if let Some(name) = name.strip_prefix(REPORTED_CAPACITY).filter(|name| node.utilization.get(name).is_none()) {
+                node.utilization.insert(name, value.to_owned());
+            }
+        }
         node.attributes.extend(transient);
     } else {
         read("instance_attributes", &mut node.attributes);

@@ -106,7 +106,7 @@ pub(super) fn check_utilization(name: &str, value: Option<&str>) -> Result<(), D
 /// Whether an attribute says what a node is or how it is fenced and unfenced, or is a record of the cluster.
 fn is_reserved(sender: &Sender<'_>, name: &str) -> bool {
     let mut levels = sender.context.document.cib().section("fencing-topology").into_iter().flat_map(ElementRef::children);
-    (begins_like(name, "#") && !name.starts_with(HEALTH))
+    (begins_like(name, "#") && !name.starts_with(HEALTH) && !name.starts_with(pengine::record::REPORTED_CAPACITY))
         || is_own_record(name)
         || [SET_ASIDE, UNACKNOWLEDGED].contains(&name)
         || name.starts_with(OF_THE_DAEMON)

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 
 use super::layout::Layout;
 use super::units::{Fleet, Unit};
+use crate::analysis::record::FAILED_START;
 use crate::cib::Score;
 use crate::model::{NodeId, PinReason};
 
@@ -204,7 +205,7 @@ impl<'f> Search<'f> {
     fn choices(&mut self, unit: usize, count: usize, moves_healthy: bool, closed: &[NodeId]) -> Vec<(NodeId, Vec<usize>)> {
         let mut found = Vec::new();
         for node in self.nodes_for(unit, closed) {
-            let guests = self.pushable(unit, node, moves_healthy);
+            let guests = self.pushable(unit, node, moves_healthy && !self.has_failed_to_start(unit, node));
             for set in (0..1_u32 << guests.len()).filter(|set| set.count_ones() as usize == count) {
                 let pushed =
                     Vec::from_iter(guests.iter().enumerate().filter(|(at, _)| set >> at & 1 == 1).map(|(_, &guest)| guest));
@@ -224,6 +225,13 @@ impl<'f> Search<'f> {
         });
         found.truncate(MOST_CHOICES);
         found
+    }
+
+    /// Whether room on a node would probably be made in vain. Healthy units would move for that each time the failure expires.
+    fn has_failed_to_start(&self, unit: usize, node: NodeId) -> bool {
+        let cluster = self.layout.fleet.cluster;
+        let mut records = cluster[node].attributes.iter().filter_map(|(name, _)| name.strip_prefix(FAILED_START));
+        records.any(|primitive| self.units[unit].leaves.iter().any(|&leaf| cluster[leaf].xml_id == primitive))
     }
 
     /// The units that might leave a node for another one: its partners, and then the largest that are easier to place.

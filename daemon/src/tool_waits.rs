@@ -1,0 +1,59 @@
+//! Measures how long an agent's tools wait for the cluster. That time doesn't count against the agent's timeout (EXEC-39).
+
+use std::collections::HashMap;
+use std::ffi::OsStr;
+use std::os::unix::ffi::OsStrExt as _;
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use pengine_tools::CALL_VARIABLE;
+use tokio::sync::watch;
+use tokio::time::{Instant, timeout};
+
+/// How often the wait of a tool is noted. A shorter wait is part of the agent's ordinary work.
+const STEP: Duration = Duration::from_millis(300);
+/// The most that one run of an agent gets. An agent that calls tools in an endless loop must time out in the end.
+const MOST: Duration = Duration::from_secs(120);
+
+/// The waits of the running agents so far, by the paths of their records.
+#[derive(Debug, Default)]
+pub(crate) struct ToolWaits(Mutex<HashMap<PathBuf, watch::Sender<Duration>>>);
+
+impl ToolWaits {
+    /// Measures for the agent with this record, until the receiver and its clones are dropped.
+    pub(crate) fn follow(&self, record: &Path) -> watch::Receiver<Duration> {
+        let (sender, receiver) = watch::channel(Duration::ZERO);
+        let mut agents = self.agents();
+        agents.retain(|_, sender| !sender.is_closed());
+        agents.insert(record.to_owned(), sender);
+        receiver
+    }
+
+    /// Waits for the answer to a process, and notes that time for its agent if it belongs to one.
+    pub(crate) async fn measure<T>(&self, process: Option<i32>, answer: impl Future<Output = T>) -> T {
+        let (mut answer, mut since) = (std::pin::pin!(answer), Instant::now());
+        loop {
+            if let Ok(answer) = timeout(STEP, &mut answer).await {
+                return answer;
+            }
+            let waited = std::mem::replace(&mut since, Instant::now()).elapsed();
+            let Some(record) = process.and_then(record_of) else { return answer.await };
+            if let Some(agent) = self.agents().get(&record) {
+                agent.send_if_modified(|total| std::mem::replace(total, MOST.min(*total + waited)) != MOST);
+            }
+        }
+    }
+
+    fn agents(&self) -> MutexGuard<'_, HashMap<PathBuf, watch::Sender<Duration>>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// The record that a process has in its environment. None if it has ended, or no agent has started it.
+fn record_of(process: i32) -> Option<PathBuf> {
+    let variables = std::fs::read(format!("/proc/{process}/environ")).ok()?;
+    let mut variables = variables.split(|&byte| byte == 0);
+    let record = variables.find_map(|variable| variable.strip_prefix(CALL_VARIABLE.as_bytes())?.strip_prefix(b"="))?;
+    Some(OsStr::from_bytes(record).into())
+}

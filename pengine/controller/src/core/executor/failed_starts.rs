@@ -1,0 +1,55 @@
+//! Remembers where starts have failed, so that `make-room` moves healthy resources only once for each node (NODE-86).
+
+use pengine::careful::MAKE_ROOM;
+use pengine::cib::{ElementRef, parse_bool, write_xml};
+use pengine::record::FAILED_START;
+use pengine::{Cib, base_name};
+
+use crate::core::attributes::{set_transient_attribute, transient_attributes};
+use crate::core::context::Context;
+use crate::core::{CallResult, Operation};
+
+pub(super) fn note_start(context: &mut Context, operation: &Operation, result: &CallResult) {
+    if operation.action != "start" || context.document.named_option(&[MAKE_ROOM]).and_then(parse_bool) != Some(true) {
+        return;
+    }
+    let primitive = base_name(&operation.resource);
+    if operation.is_failure(result) {
+        set_transient_attribute(context, &operation.node, &format!("{FAILED_START}{primitive}"), Some("true"));
+    } else {
+        forget_failed_starts(context, None, |known| known == primitive);
+    }
+}
+
+/// Forgets the records of some primitives, on one node or on all.
+pub(in crate::core) fn forget_failed_starts(context: &mut Context, node: Option<&str>, is_meant: impl Fn(&str) -> bool) {
+    for (at, primitive) in records(context) {
+        if is_meant(&primitive) && node.is_none_or(|node| node.eq_ignore_ascii_case(&at)) {
+            set_transient_attribute(context, &at, &format!("{FAILED_START}{primitive}"), None);
+        }
+    }
+}
+
+/// Forgets the records of the primitives that a new configuration changes, because that may be their repair.
+pub(in crate::core) fn forget_failed_starts_of_changed(context: &mut Context, new: &Cib) {
+    let mut changed = Vec::from_iter(records(context).into_iter().map(|(_, primitive)| primitive));
+    changed.retain(|primitive| definition(context.document.cib(), primitive) != definition(new, primitive));
+    if !changed.is_empty() {
+        forget_failed_starts(context, None, |primitive| changed.iter().any(|known| known == primitive));
+    }
+}
+
+fn definition(cib: &Cib, primitive: &str) -> Option<String> {
+    let mut all = cib.resources().into_iter().flat_map(ElementRef::descendants);
+    all.find(|element| element.name() == "primitive" && element.id() == Some(primitive)).map(write_xml)
+}
+
+/// Each node with a primitive whose start has failed there.
+fn records(context: &Context) -> Vec<(String, String)> {
+    let mut found = Vec::new();
+    for node in context.online_nodes() {
+        let names = transient_attributes(context.document.cib(), node).filter_map(|(name, _)| name.strip_prefix(FAILED_START));
+        found.extend(names.map(|primitive| (node.to_owned(), primitive.to_owned())));
+    }
+    found
+}

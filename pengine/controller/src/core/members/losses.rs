@@ -1,0 +1,103 @@
+//! Keeps the records by which the cluster goes on without the fencing of a lost node (STON-51). The engine reads them.
+//!
+//! A record says that the node can have started nothing but what its history shows and the record lists. That holds only while it can't
+//! act by itself, and only if all that it was told is known.
+
+use std::collections::BTreeSet;
+
+use pengine::cib::{ElementRef, parse_bool};
+use pengine::record::{FAILED_FENCING, LossRecord};
+use pengine::{Snapshot, base_name};
+
+use crate::core::attributes::{newest_attribute, set_transient_attribute};
+use crate::core::context::Context;
+use crate::core::status_change::{node_state, node_states};
+use crate::core::{Continuity, configured_nodes};
+
+/// The records of the nodes that the new membership has lost. The document must still have them as online.
+pub(super) fn records_of_lost(context: &Context) -> Vec<(String, LossRecord)> {
+    let cib = context.document.cib();
+    let mut lost = Vec::from_iter(context.document.online_members().into_iter().map(|member| member.name));
+    lost.retain(|node| {
+        !context.members.online().has(node) && node_state(cib, node).is_some_and(|state| state.attr("expected") == Some("member"))
+    });
+    if lost.is_empty() || !has_sole_quorum(context) {
+        return Vec::new();
+    }
+    let unseen = match context.members.continuity {
+        Continuity::Broken => return Vec::new(),
+        Continuity::Unbroken => BTreeSet::new(),
+        // The commands for a lost node went with the last coordinator's memory, but each has left an entry in the history.
+        Continuity::After { has_its_coordinator: true, .. } if records_all_pending(context) => BTreeSet::new(),
+        Continuity::After { .. } => unsettled_primitives(context),
+    };
+    let record = |node: String| {
+        let begun = context.commands.operations().filter(|operation| operation.node == node || operation.is_migration());
+        let under_way = begun.map(|operation| base_name(&operation.resource).to_owned()).chain(unseen.iter().cloned()).collect();
+        (node, LossRecord { term: context.commands.last().term(), under_way })
+    };
+    lost.into_iter().map(record).collect()
+}
+
+/// Adds these records, and confirms or removes the earlier ones.
+pub(super) fn review_losses(context: &mut Context, new: Vec<(String, LossRecord)>) {
+    let term = context.commands.last().term();
+    let last_term = match std::mem::take(&mut context.members.continuity) {
+        Continuity::Unbroken => Some(term),
+        Continuity::After { term, .. } => Some(term),
+        Continuity::Broken => None,
+    };
+    let nodes = Vec::from_iter(node_states(context.document.cib()).filter_map(|state| state.attr("uname")).map(str::to_owned));
+    for node in nodes {
+        let Some(value) = newest_attribute(context, &node, LossRecord::ATTRIBUTE) else { continue };
+        // A term that has not confirmed a record may have had no majority.
+        let holds = |record: &LossRecord| {
+            Some(record.term) == last_term && !context.members.online().has(&node) && has_sole_quorum(context)
+        };
+        let confirmed = LossRecord::parse(value).filter(holds).map(|record| LossRecord { term, ..record }.to_string());
+        if confirmed.as_deref() != Some(value) {
+            set_transient_attribute(context, &node, LossRecord::ATTRIBUTE, confirmed.as_deref());
+        }
+    }
+    for (node, record) in new {
+        set_transient_attribute(context, &node, LossRecord::ATTRIBUTE, Some(&record.to_string()));
+    }
+}
+
+/// Whether decisions go on while the cluster keeps trying to fence a node.
+pub(in crate::core) fn is_left_behind(context: &Context, node: &str) -> bool {
+    [LossRecord::ATTRIBUTE, FAILED_FENCING].iter().all(|name| newest_attribute(context, node, name).is_some())
+}
+
+/// Whether the nodes outside of this partition start nothing. With `freeze`, they would still move what they have among themselves.
+fn has_sole_quorum(context: &Context) -> bool {
+    let (online, node_list) = (context.members.online(), context.members.node_list());
+    let all = configured_nodes(context.document.cib()).count().max(node_list.nodes.len());
+    // Without corosync, the embedder decides about quorum.
+    let is_exclusive = if context.members.corosync().is_some() { node_list.has_majority_quorum } else { online.quorum };
+    is_exclusive && 2 * online.members.len() > all && !context.document.has_quorum_policy(&["ignore", "freeze"])
+}
+
+fn records_all_pending(context: &Context) -> bool {
+    let elements = context.document.cib().section("configuration").into_iter().flat_map(ElementRef::descendants);
+    let mut settings = elements.filter_map(|element| match element.attr("name") {
+        Some("record-pending") => element.attr("value"),
+        _ => element.attr("record-pending"),
+    });
+    settings.all(|value| parse_bool(value) != Some(false))
+}
+
+/// The primitives whose start a lost coordinator may have commanded in a message that only lost nodes have got. It can't have done so
+/// for one whose instances are all active here, because the stop of one of them would have had to come first.
+fn unsettled_primitives(context: &Context) -> BTreeSet<String> {
+    let status = Snapshot::read(context.document.cib(), &context.engine_settings()).status();
+    let mut unsettled = BTreeSet::new();
+    for instance in status.primitives() {
+        if instance.nodes.is_empty() || instance.nodes.iter().any(|node| !context.members.online().has(&node.name)) {
+            unsettled.insert(base_name(&instance.name).to_owned());
+        }
+    }
+    let changes = context.commands.operations().filter(|operation| operation.changes_role());
+    unsettled.extend(changes.map(|operation| base_name(&operation.resource).to_owned()));
+    unsettled
+}

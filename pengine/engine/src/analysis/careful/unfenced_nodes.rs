@@ -1,0 +1,59 @@
+//! Goes on without the fencing of a lost node that can't be fenced, for all that can't be active there (STON-51).
+//!
+//! Pacemaker lets each start wait for each fencing. That is needed only for what the lost node has, or may start. Only the coordinator
+//! that has seen the loss knows the latter, so it leaves a record, and removes it as soon as the lost node could have quorum.
+
+use std::collections::BTreeSet;
+
+use super::node_states;
+use crate::analysis::record::{Entry, FAILED_FENCING, LossRecord};
+use crate::cib::{Cib, ElementRef};
+use crate::model::{Cluster, NodeId, Places, Precautions, Role};
+use crate::read::history::matching::base_name;
+use crate::schedule::Schedule;
+
+fn record_of(cluster: &Cluster, node: NodeId) -> Option<LossRecord> {
+    let is_stuck = cluster[node].unclean && !cluster[node].online && cluster[node].attribute(FAILED_FENCING).is_some();
+    LossRecord::parse(cluster[node].attribute(LossRecord::ATTRIBUTE).filter(|_| is_stuck && cluster.has_quorum)?)
+}
+
+pub(super) fn has_any(cluster: &Cluster) -> bool {
+    cluster.nodes.ids().any(|node| record_of(cluster, node).is_some())
+}
+
+/// Whether the last word of an agent was that it runs nothing. The scheduler also takes a failure for that once it has expired.
+fn shows_stopped(history: ElementRef<'_>) -> bool {
+    let is_stopped = |last: Entry<'_>| {
+        last.is_successful("stop") || last.is_probe() && (last.is_masked_probe() || last.reported_role() == Some(Role::Stopped))
+    };
+    Entry::all_in(history).all(|entry| !entry.is_pending()) && Entry::last_in(history).is_some_and(is_stopped)
+}
+
+/// The primitives that can't be active on a lost node.
+fn stopped_on<'c>(cib: &'c Cib, cluster: &Cluster, node: NodeId, record: &LossRecord) -> BTreeSet<&'c str> {
+    let states = node_states(cib).filter(|state| state.attr("uname") == Some(&cluster[node].name));
+    let (mut stopped, mut doubtful) = (BTreeSet::new(), BTreeSet::new());
+    for history in states.flat_map(ElementRef::descendants).filter(|element| element.name() == "lrm_resource") {
+        let kind = if shows_stopped(history) { &mut stopped } else { &mut doubtful };
+        kind.extend(history.id().map(base_name));
+    }
+    // The target of an unfinished migration is active, although only the history of the source shows it.
+    let active = cluster.resources.iter().filter(|(_, resource)| resource.active_on.contains(&node));
+    let active = BTreeSet::from_iter(active.map(|(_, resource)| resource.xml_id.as_str()));
+    stopped.retain(|name| !doubtful.contains(name) && !active.contains(name) && !record.under_way.contains(*name));
+    stopped
+}
+
+impl Schedule<'_> {
+    /// The decision in which these primitives don't wait. None if no such node is lost.
+    pub(super) fn without_hopeless_waits(&self) -> Option<Self> {
+        let (cluster, mut stopped_on_lost) = (&self.run.cluster, Places::new());
+        for node in cluster.nodes.ids() {
+            let Some(record) = record_of(cluster, node) else { continue };
+            for primitive in stopped_on(self.run.cib, cluster, node, &record) {
+                stopped_on_lost.entry(primitive.to_owned()).or_default().insert(cluster[node].name.clone());
+            }
+        }
+        (!stopped_on_lost.is_empty()).then(|| self.again_with(Precautions { stopped_on_lost, ..self.run.precautions.clone() }))
+    }
+}
