@@ -109,7 +109,7 @@ step_storms() {
   prepare_drills
   $can_drill || return 0
   make_room_for_drills
-  start_drills storm/storm 2,7,10,20002
+  start_drills storm/storm 2,7,10,20002,30002,30003
   local stock
   if stock=$(tests/drills/unpack-remoted target/drills/stock); then
     start_drills check --remoted "$stock" remote-tools remote-connection-moves

@@ -9,7 +9,7 @@ import os
 import sys
 from pathlib import Path
 
-from . import Failed, RigError, site
+from . import Failed, RigError, busy_site, site
 from .cluster import Cluster
 from .drill import Drill
 from .nuisance import PesteredCluster
@@ -17,8 +17,10 @@ from .nuisance import PesteredCluster
 
 def judge(dress: str, file: Path, folder: Path, programs: Path | None = None, released: Path | None = None) -> str:
     drill = Drill.read(file, dress)
-    site.build(folder, drill, programs, released)
     seed = os.environ.pop("NUISANCE", "")
+    if seed and busy_site.NAME not in drill.cannot_bear:
+        drill = busy_site.with_services(drill)
+    site.build(folder, drill, programs, released)
     pestered = PesteredCluster(drill, int(seed)) if seed else None
     cluster = pestered or Cluster(drill, pacemaker=not programs)
     try:

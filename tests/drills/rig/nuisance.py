@@ -3,11 +3,14 @@
 import random
 import time
 
+from . import busy_site
 from .cluster import Cluster, Result
-from .drill import NUISANCES, Drill
+from .drill import Drill
 from .site import SHARED, shell
 from .trace import record
 
+STRIKES = ("crash", "sighup", "slow-sync")
+VISITORS = 100
 # With this library, the daemon's next sync after the file has appeared takes three seconds.
 SLOW_SYNC = """
 #define _GNU_SOURCE
@@ -45,13 +48,17 @@ class PesteredCluster(Cluster):
         self._chance = random.Random(f"{seed} {drill.title}")
         self._due = {
             name: (self._chance.uniform(4, 4 + drill.seconds / 2), self._chance.randint(1, 8))
-            for name in NUISANCES
+            for name in STRIKES
             if name not in drill.cannot_bear
         }
         self._online: set[str] = set()
         self._began: tuple[float, int] | None = None
         self._daemons: dict[str, tuple[str, float]] = {}  # the command of each, and when it was started
         self._is_busy = False
+        self._has_busy_site = busy_site.NAME not in drill.cannot_bear
+        if self._has_busy_site:
+            self.struck.append(busy_site.NAME)
+            (SHARED / "visitors.py").write_text(busy_site.VISITORS.read_text())
         (SHARED / "slow-sync.c").write_text(SLOW_SYNC)
         shell("TMPDIR=/srv cc -shared -fPIC -o /srv/slow-sync.so /srv/slow-sync.c")
 
@@ -66,7 +73,19 @@ class PesteredCluster(Cluster):
             variables += " LD_PRELOAD="
         if "slow-sync" in self._due:
             variables = variables.replace("LD_PRELOAD=", "LD_PRELOAD=/srv/slow-sync.so:")
+        if self._has_busy_site and not released and "--metrics" not in options:
+            options += " --metrics 9664"
         super().start_daemon(*nodes, options=options, variables=variables, released=released)
+        if self._has_busy_site:
+            self._invite_visitors(*nodes)
+
+    def _invite_visitors(self, *nodes: str) -> None:
+        """They stay until their machine goes off."""
+        for node in set(nodes).intersection(self.nodes):
+            if not self.file(node, "visitors").exists():
+                self.file(node, "visitors").touch()
+                count = -(-VISITORS // len(self.nodes))
+                self._machines[node].shell(f"python3 -I /srv/visitors.py {count} >>/srv/visitors.log 2>&1 &")
 
     def launch(self, node: str, program: str, command: str) -> None:
         if program == "daemon" and "/srv/bin/pengined" in command:
