@@ -161,6 +161,17 @@ async fn an_inquiry_asks_only_an_agent_that_offers_a_status() {
     }
 }
 
+/// STON-36: a fencing was interrupted between two disks. Asked about both, the agent says "on".
+#[test]
+async fn an_inquiry_finds_a_single_disk_without_the_key() {
+    let (mut bench, _) = device("grep -q '^devices=.*/dev/a' options || exit 2");
+    fs::copy(bench.path("bin/fence_test"), bench.path("bin/fence_scsi")).unwrap();
+    let device = Resource::new("fencing", "stonith:fence_scsi").with(AgentCall::TARGET, "alice").with(AgentCall::INQUIRY, "true");
+    for (disks, status) in [("/dev/a", 0), ("/dev/a,/dev/b", 7)] {
+        bench.expect(&device.clone().with("devices", disks), "status", status).await;
+    }
+}
+
 /// STON-28: each action has its own timeout, or else the usual one.
 #[test]
 async fn a_replacement_action_has_its_own_timeout() {

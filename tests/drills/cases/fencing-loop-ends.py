@@ -1,7 +1,8 @@
 """A node whose stop fails after each reboot is switched off by the third fencing.
 
 Situation: db is broken on n2, so that its probe and its stop fail. The fence device reboots the node.
-Right result: n2 is rebooted twice, and then switched off. The status names the loop, and db runs on n1.
+Right result: n2 is rebooted twice, and then switched off. The status names the loop, and db runs on n1. When
+n2 is repaired and db works there, the status no longer names the loop.
 Rules: STON-47.
 """
 
@@ -38,3 +39,7 @@ def steps(c):
     c.wait("n. fence power off n2 done", "n2 is not switched off")
     c.wait_running("db", "n1")
     c.wait(lambda: "fencing loop" in c.admin("n1", "status"), "the status doesn't name the loop")
+    c.boot("n2")
+    c.start_daemon("n2")
+    c.wait_running("db", "n2")
+    c.wait(lambda: "fencing loop" not in c.admin("n1", "status"), "the status names the loop after the repair")

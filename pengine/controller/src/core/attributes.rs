@@ -88,7 +88,7 @@ fn make_visible(context: &mut Context, name: &str, attribute: &mut Attribute) {
     for (node, value) in std::mem::take(&mut attribute.hidden) {
         if transient_attribute(context.document.cib(), &node, name) != value.as_deref() {
             set_transient_attribute(context, &node, name, value.as_deref());
-            context.request_decision(&format!("the attribute {name} of {node} changed"));
+            context.decide_for_attributes(vec![name.to_owned()], &format!("the attribute {name} of {node} changed"));
         }
     }
 }

@@ -125,6 +125,12 @@ impl Context {
         self.tell(ExecutorInput::Interrupt { cause: cause.to_owned() });
     }
 
+    /// Decides again, because these node attributes have changed. That interrupts the transition only if it may depend on them.
+    pub fn decide_for_attributes(&mut self, names: Vec<String>, cause: &str) {
+        self.situation.is_at_rest = false;
+        self.tell(ExecutorInput::AttributesChanged { names, cause: cause.to_owned() });
+    }
+
     /// Decides again after a delay in milliseconds, and lets the transition go on.
     pub fn decide_after(&mut self, delay_ms: u64, cause: &str) {
         self.tell(ExecutorInput::DecideAfter { delay_ms, cause: cause.to_owned() });

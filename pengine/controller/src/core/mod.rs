@@ -9,6 +9,7 @@
 mod acl;
 mod action_logger;
 mod agent;
+mod attribute_names;
 mod attributes;
 mod authority;
 mod call;

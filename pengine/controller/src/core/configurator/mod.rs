@@ -389,7 +389,11 @@ impl Configurator {
                 super::remotes::note_added(context, &remotes);
                 context.members.forget_start_states(&context.document);
                 note_quorum_panic(context);
-                context.request_decision("the configuration changed");
+                let cause = "the configuration changed";
+                match pending.attribute_names() {
+                    Some(names) => context.decide_for_attributes(names, cause),
+                    None => context.request_decision(cause),
+                }
             }
             Err(reason) => {
                 context.document.abandon(version);

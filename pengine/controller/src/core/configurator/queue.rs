@@ -6,9 +6,7 @@ use pengine_control::AgentRequest;
 
 use super::{ConfigurationChange, PendingChange, Stage};
 use crate::core::Urgency;
-
-/// The beginning of the names of promotion scores.
-const PROMOTION_SCORE: &str = "master-";
+use crate::core::attribute_names::PROMOTION_SCORE;
 
 impl PendingChange {
     pub(super) fn urgency(&self) -> Urgency {
@@ -21,6 +19,15 @@ impl PendingChange {
             ConfigurationChange::Agent(_) => Urgency::Routine,
             _ => Urgency::Recovery,
         }
+    }
+
+    /// The names of the attributes that it and the changes merged with it set. None if they do more than that.
+    pub(super) fn attribute_names(&self) -> Option<Vec<String>> {
+        let name = |part: &Self| match &part.change {
+            ConfigurationChange::Agent(AgentRequest::SetAttribute { name, .. }) => Some(name.clone()),
+            _ => None,
+        };
+        std::iter::once(self).chain(&self.merged).map(name).collect()
     }
 
     /// Whether it can be saved together with another change. Their checks must be the same, and there is one record of the author.

@@ -28,6 +28,7 @@ use pengine::careful::PlanStep;
 use pengine_control::{Happening, TransitionState, TransitionStatus, Version};
 use serde::{Deserialize, Serialize};
 
+use super::attribute_names::steers_decisions;
 use super::context::Context;
 use super::fencing::holds_up_decisions;
 use super::members::losses::is_left_behind;
@@ -71,6 +72,11 @@ pub(super) struct Executor {
 pub(super) enum ExecutorInput {
     /// Start no further action, and decide again.
     Interrupt {
+        cause: String,
+    },
+    /// The same if the transition may depend on these node attributes. Otherwise decide again after it.
+    AttributesChanged {
+        names: Vec<String>,
         cause: String,
     },
     /// Start no further action.
@@ -128,6 +134,7 @@ impl Executor {
     pub fn handle(&mut self, context: &mut Context, input: ExecutorInput) {
         match input {
             ExecutorInput::Interrupt { cause } => self.interrupt(context, &cause),
+            ExecutorInput::AttributesChanged { names, cause } => self.follow_attributes(context, &names, &cause),
             ExecutorInput::Abort { cause } => drop(self.transitions.abort(&cause)),
             ExecutorInput::Halt => self.transitions.halt("the daemon is shutting down"),
             ExecutorInput::DecideAfter { delay_ms, cause } => self.timer.request(context.now, delay_ms, &cause),
@@ -171,6 +178,17 @@ impl Executor {
         let delay = context.document.time_ms(ClusterOption::TransitionDelay).unwrap_or(0);
         self.timer.wait_for_events(context.now, delay.into());
         self.timer.request(context.now, 0, cause);
+    }
+
+    /// What agents record all the time must not interrupt a recovery. That would begin with its notifications again and again, and never
+    /// get past them (EXEC-38).
+    fn follow_attributes(&mut self, context: &Context, names: &[String], cause: &str) {
+        let is_running = self.transitions.current().is_some_and(|runner| runner.abort_cause().is_none());
+        if is_running && !names.iter().any(|name| steers_decisions(context.document.cib(), name)) {
+            self.timer.request(context.now, 0, cause);
+        } else {
+            self.interrupt(context, cause);
+        }
     }
 
     fn begin_term(&mut self, context: &mut Context) {

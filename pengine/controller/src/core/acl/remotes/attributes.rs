@@ -6,6 +6,7 @@ use pengine::cib::edit::is_resource;
 use pengine_control::Dampening;
 
 use super::sender::Sender;
+use crate::core::attribute_names::{OF_THE_DAEMON, PROMOTION_SCORE, controls_node, reads};
 use crate::core::base_name;
 use crate::core::change::is_promotable;
 use crate::core::change::records::{begins_like, is_own_record};
@@ -13,14 +14,7 @@ use crate::core::known_nodes::configured_nodes;
 use crate::rejection::{Denial, MAX_DELAY_S, PUNCTUATION, require};
 use crate::verdict::{SET_ASIDE, UNACKNOWLEDGED};
 
-/// The attributes with which the cluster controls a node.
-const SWITCHES: [&str; 7] =
-    ["standby", "maintenance", "terminate", "shutdown", "resource-discovery-enabled", "probe_complete", "site-name"];
-const FAILURES: [&str; 2] = ["fail-count-", "last-failure-"];
-const PROMOTION_SCORE: &str = "master-";
 const HEALTH: &str = "#health";
-/// The beginning of the attributes and options that only the daemon writes.
-const OF_THE_DAEMON: &str = "pengine-";
 
 /// What a node attribute means to the rest of the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -114,7 +108,7 @@ fn is_reserved(sender: &Sender<'_>, name: &str) -> bool {
 }
 
 fn meaning(sender: &Sender<'_>, name: &str) -> Meaning {
-    if SWITCHES.iter().any(|switch| name.eq_ignore_ascii_case(switch)) || FAILURES.iter().any(|prefix| name.starts_with(prefix)) {
+    if controls_node(name) {
         return Meaning::Control;
     }
     if let Some(scored) = name.strip_prefix(PROMOTION_SCORE).map(base_name)
@@ -147,15 +141,6 @@ fn namesake<'c>(sender: &Sender<'c>, name: &str) -> Option<(&'c str, ElementRef<
 /// Whether a rule or a constraint reads an attribute for anything but the sender's own resources.
 fn is_tested_for_others(sender: &Sender<'_>, name: &str) -> bool {
     let elements = || sender.context.document.cib().section("configuration").into_iter().flat_map(ElementRef::descendants);
-    let reads = |element: &ElementRef<'_>| {
-        let read = match element.name() {
-            "expression" => element.attr("attribute"),
-            "rule" => element.attr("score-attribute"),
-            "rsc_colocation" => element.attr("node-attribute"),
-            _ => None,
-        };
-        read.is_some_and(|read| may_stand_for(read, name))
-    };
     let is_shared = |part: ElementRef<'_>| part.id().is_some() && elements().any(|other| other.attr("id-ref") == part.id());
     let is_own = |reader: ElementRef<'_>| {
         let mut around = std::iter::successors(Some(reader), |inner| inner.parent()).take_while(|&part| !is_shared(part));
@@ -166,13 +151,5 @@ fn is_tested_for_others(sender: &Sender<'_>, name: &str) -> bool {
         });
         subject.is_some_and(|resource| sender.runs(resource))
     };
-    !elements().filter(reads).all(is_own)
-}
-
-/// In a rule, `%0` to `%9` stand for parts of a resource's name (CIB-47).
-fn may_stand_for(read: &str, name: &str) -> bool {
-    match read.split_once('%').zip(read.rsplit_once('%')) {
-        Some(((begin, _), (_, end))) => name.starts_with(begin) && name.ends_with(end.get(1..).unwrap_or_default()),
-        None => read == name,
-    }
+    !elements().filter(|&element| reads(element, name)).all(is_own)
 }
