@@ -113,8 +113,13 @@ impl Release {
         }
         let (mut storage, others): (Vec<Stop>, Vec<Stop>) =
             self.stops.into_iter().partition(|stop| stop.stage == ReleaseStage::Storage);
+        let count = others.len();
         let mut left = stop_together(executor, others, &stopped).await;
-        // A volume can be stopped only after the file system on it, so each success is a reason to try the rest again.
+        // A volume can be stopped only after the file system on it, and a tunnel after its users. So each success is a reason to try
+        // the rest again.
+        if left.len() < count {
+            storage.append(&mut left);
+        }
         loop {
             let count = storage.len();
             storage = stop_together(executor, storage, &stopped).await;

@@ -18,34 +18,41 @@ const MOST: Duration = Duration::from_secs(120);
 
 /// The waits of the running agents so far, by the paths of their records.
 #[derive(Debug, Default)]
-pub(crate) struct ToolWaits(Mutex<HashMap<PathBuf, watch::Sender<Duration>>>);
+pub(crate) struct ToolWaits(Mutex<HashMap<PathBuf, Waits>>);
+
+#[derive(Debug)]
+struct Waits {
+    total: watch::Sender<Duration>,
+    /// Tools that wait at the same time count once.
+    counted_until: Instant,
+}
 
 impl ToolWaits {
     /// Measures for the agent with this record, until the receiver and its clones are dropped.
     pub(crate) fn follow(&self, record: &Path) -> watch::Receiver<Duration> {
         let (sender, receiver) = watch::channel(Duration::ZERO);
         let mut agents = self.agents();
-        agents.retain(|_, sender| !sender.is_closed());
-        agents.insert(record.to_owned(), sender);
+        agents.retain(|_, waits| !waits.total.is_closed());
+        agents.insert(record.to_owned(), Waits { total: sender, counted_until: Instant::now() });
         receiver
     }
 
     /// Waits for the answer to a process, and notes that time for its agent if it belongs to one.
     pub(crate) async fn measure<T>(&self, process: Option<i32>, answer: impl Future<Output = T>) -> T {
-        let (mut answer, mut since) = (std::pin::pin!(answer), Instant::now());
+        let (mut answer, since) = (std::pin::pin!(answer), Instant::now());
         loop {
             if let Ok(answer) = timeout(STEP, &mut answer).await {
                 return answer;
             }
-            let waited = std::mem::replace(&mut since, Instant::now()).elapsed();
             let Some(record) = process.and_then(record_of) else { return answer.await };
-            if let Some(agent) = self.agents().get(&record) {
-                agent.send_if_modified(|total| std::mem::replace(total, MOST.min(*total + waited)) != MOST);
+            if let Some(agent) = self.agents().get_mut(&record) {
+                let waited = std::mem::replace(&mut agent.counted_until, Instant::now()).max(since).elapsed();
+                agent.total.send_if_modified(|total| std::mem::replace(total, MOST.min(*total + waited)) != MOST);
             }
         }
     }
 
-    fn agents(&self) -> MutexGuard<'_, HashMap<PathBuf, watch::Sender<Duration>>> {
+    fn agents(&self) -> MutexGuard<'_, HashMap<PathBuf, Waits>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -21,7 +21,7 @@ impl ClusterNode {
     }
 
     fn handle_batch(&mut self, from: NodeId, batch: Envelope) {
-        self.note_leases(from, &batch.leases, batch.term.is_some() && batch.term == self.term());
+        self.note_leases(from, &batch.leases, self.counts_as_renewal(batch.term));
         match (&self.stage, batch.term) {
             (_, None) => self.handle_outside_term(from, batch),
             (Stage::InTerm(term), Some(batch_term)) if *term == batch_term => {

@@ -10,7 +10,7 @@ use pengine::fencing::FenceSetup;
 use pengine::{Settings, base_name};
 use pengine_controller::worker::{Service, Unavailable};
 
-use super::{ClusterNode, Message, NodeId};
+use super::{ClusterNode, Message, NodeId, Term};
 use crate::core::{Agent, AgentClass, Command, Now, may_have_rival};
 
 /// How often a lease is renewed, in milliseconds.
@@ -37,6 +37,8 @@ pub(super) struct Leases {
     taken_over: BTreeMap<NodeId, (u64, BTreeSet<String>)>,
     /// The result of [`FenceSetup::power_agents`], and the version of the configuration that it is for.
     power_agents: Option<((u32, u32), Option<Vec<Agent>>)>,
+    /// The members of corosync during the last renewal in a term.
+    ring: BTreeSet<String>,
     /// When this daemon began, in seconds since the epoch.
     began_s: i64,
 }
@@ -126,12 +128,23 @@ impl ClusterNode {
     }
 
     pub(super) fn lease_deadline(&self) -> Option<u64> {
-        self.leases.deadline().filter(|_| self.term().is_some())
+        self.leases.deadline().filter(|_| self.term().is_some() || self.has_same_ring())
+    }
+
+    /// Whether only daemons have come or gone since the last term. A join lasts as long as one of them hangs, and messages still reach all.
+    fn has_same_ring(&self) -> bool {
+        !self.leases.ring.is_empty() && self.leases.ring == self.corosync().members
+    }
+
+    /// Whether a renewal that has come back in a batch of this term has reached all who could take a service over.
+    pub(super) fn counts_as_renewal(&self, term: Option<Term>) -> bool {
+        term == self.term() && (term.is_some() || self.has_same_ring())
     }
 
     pub(super) fn renew_lease(&mut self) {
         if self.lease_deadline().is_some_and(|due_ms| due_ms <= self.now.monotonic_ms) {
             self.leases.sent_ms = Some(self.now.monotonic_ms);
+            self.leases.ring = self.corosync().members.clone();
             self.outgoing.leases.insert(self.id, self.lease_ms());
             self.outgoing.push(Message::Heartbeat);
         }
@@ -146,7 +159,7 @@ impl ClusterNode {
         }
     }
 
-    /// Handles the leases that a batch tells of, each with its length. `is_of_term` says whether it belongs to the present term.
+    /// Handles the leases that a batch tells of, each with its length. `is_of_term` is the result of [`Self::counts_as_renewal`].
     pub(super) fn note_leases(&mut self, from: NodeId, leases: &BTreeMap<NodeId, u64>, is_of_term: bool) {
         let now_ms = self.now.monotonic_ms;
         for (&id, &lease_ms) in leases {

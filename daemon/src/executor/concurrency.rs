@@ -16,8 +16,10 @@ use crate::open_files;
 pub(super) const PLACE_TIME: Duration = Duration::from_secs(2);
 /// How often to look whether a monitor still uses the processor, while all places are taken.
 const LOOK_INTERVAL: Duration = Duration::from_millis(20);
-/// How long a fencing lets another call use its device. Most end by then, and some devices refuse logins after a broken session.
-const DEVICE_TIME: Duration = Duration::from_secs(2);
+/// How long a fencing lets a monitor use its device. A power switch may refuse logins for minutes after a broken session.
+const MONITOR_TIME: Duration = Duration::from_secs(20);
+/// The same for an inquiry, which only storage devices get.
+const INQUIRY_TIME: Duration = Duration::from_secs(2);
 /// How much of the limit of open files a monitor may count on. It takes about half as many.
 const FILES_OF_MONITOR: u64 = 12;
 
@@ -83,11 +85,11 @@ impl Place {
 
 impl Permit {
     /// Returns when the call has to end, because a fencing needs its device.
-    pub(super) async fn displaced(&self) {
+    pub(super) async fn displaced(&self, call: &AgentCall) {
         if let Some(mut fencings) = self.fencings.clone()
             && fencings.wait_for(|&count| count > 0).await.is_ok()
         {
-            return sleep(DEVICE_TIME).await;
+            return sleep(if call.parameters.contains_key(AgentCall::INQUIRY) { INQUIRY_TIME } else { MONITOR_TIME }).await;
         }
         std::future::pending().await
     }

@@ -63,7 +63,8 @@ pub(super) fn has_known_format(program: &Path) -> io::Result<bool> {
     const ELF_HEADER: usize = 52;
     let mut start = Vec::new();
     std::fs::File::open(program)?.take(ELF_HEADER as u64).read_to_end(&mut start)?;
-    Ok(start.starts_with(b"#!") || start.starts_with(b"\x7fELF") && start.len() == ELF_HEADER)
+    // The shell runs a script without `#!`, as it does under Pacemaker.
+    Ok(if start.starts_with(b"\x7fELF") { start.len() == ELF_HEADER } else { !start.is_empty() && !start.contains(&0) })
 }
 
 fn has_special_scheduling() -> bool {

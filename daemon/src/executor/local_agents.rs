@@ -28,7 +28,7 @@ impl LocalAgents {
         // The remote node has its own file, so the call goes on without this one.
         let file = timeout(METADATA_TIMEOUT, self.0.agent_files.find(&self.0.settings, &call.agent)).await;
         let file = file.ok().and_then(Result::ok).flatten();
-        let taken = self.0.metadata.take(&self.0.settings, &call.agent, file.as_ref()).await;
+        let taken = self.0.metadata.take(&self.0.settings, &call.agent, &call.action, file.as_ref()).await;
         if let Some((metadata, true)) = &taken {
             inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata.clone())).await;
         }

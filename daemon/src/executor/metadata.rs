@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use pengine::agent;
 use pengine_host::agents::METADATA_TIMEOUT;
@@ -15,8 +16,10 @@ use crate::core::{Agent, AgentAction, AgentCall, AgentClass, AgentMetadata, Agen
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 
-/// How often an agent is asked that can't print them.
+/// How often an agent is asked that can't print them. Before a start or a stop it is asked again, unless that takes long: it may need
+/// a file system that was not mounted at first, and its advice decides the timeout.
 const MAX_TRIES: u32 = 3;
+const QUICK: Duration = Duration::from_secs(2);
 
 /// The meta-data of all agents.
 #[derive(Debug, Default)]
@@ -28,6 +31,8 @@ struct Entry {
     file: Option<AgentFile>,
     /// How often it was asked.
     tries: u32,
+    /// Its last answer took more than [`QUICK`].
+    is_slow: bool,
     metadata: Option<AgentMetadata>,
     /// The defaults of its parameters, by their names.
     defaults: Vec<(String, String)>,
@@ -79,6 +84,7 @@ impl MetadataCache {
         &self,
         settings: &ExecutorSettings,
         agent: &Agent,
+        action: &str,
         file: Option<&AgentFile>,
     ) -> Option<(AgentMetadata, bool)> {
         let file = file.filter(|_| matches!(agent.class, AgentClass::Ocf | AgentClass::Stonith))?;
@@ -87,9 +93,13 @@ impl MetadataCache {
         if entry.file.as_ref() != Some(file) {
             *entry = Entry { file: Some(file.clone()), ..Entry::default() };
         }
-        if entry.metadata.is_none() && entry.tries < MAX_TRIES {
-            entry.tries += 1;
-            match Box::pin(ask(&program(settings, agent, file)?)).await {
+        let is_worth_another = matches!(action, "start" | "stop") && !entry.is_slow;
+        if entry.metadata.is_none() && (entry.tries < MAX_TRIES || is_worth_another) {
+            entry.tries = entry.tries.saturating_add(1);
+            let began = Instant::now();
+            let answer = Box::pin(ask(&program(settings, agent, file)?)).await;
+            entry.is_slow = began.elapsed() > QUICK;
+            match answer {
                 Ok(metadata) => {
                     entry.defaults =
                         metadata.parameters.iter().filter_map(|own| Some((own.name.clone(), own.default.clone()?))).collect();

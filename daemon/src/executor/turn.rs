@@ -81,9 +81,11 @@ impl Context {
         let needs_agent = call.agent.class != AgentClass::Stonith || call.action != "stop";
         if let Some(file) = file.as_ref().filter(|file| file.is_damaged && needs_agent && !self.is_resumed(call)) {
             let path = file.path.display();
-            return Err(CallOutcome::error(format!("{path} can't be run: it is no program, and doesn't begin with '#!'")));
+            return Err(CallOutcome::not_installed(format!(
+                "{path} can't be run: it is empty, or neither a script nor a program"
+            )));
         }
-        let metadata = self.metadata.take(&self.settings, &call.agent, file.as_ref()).await;
+        let metadata = self.metadata.take(&self.settings, &call.agent, &call.action, file.as_ref()).await;
         if let Some((metadata, true)) = &metadata {
             // Only one call gets this to send, and it may be cancelled while the inbox is full.
             let (inbox, event) = (self.inbox.clone(), NodeEvent::MetadataRead(call.agent.clone(), metadata.clone()));
@@ -111,7 +113,7 @@ impl Context {
             biased;
             outcome = &mut run => return Some(outcome),
             () = cancellation(cancelled.clone()) => false,
-            () = turn.permit.displaced() => true,
+            () = turn.permit.displaced(call) => true,
             never = release_place => never,
         };
         end.send_replace(true);

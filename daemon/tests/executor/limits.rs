@@ -82,9 +82,11 @@ async fn an_agent_ended_by_a_signal_is_an_error() {
     for damaged in ["\u{7f}ELF\n", ""] {
         bench.script("ocf/resource.d/test/Agent", damaged);
         let result = bench.run(&Resource::new("it", "ocf:test:Agent"), "monitor").await;
-        assert_eq!(result.end, CallEnd::Error, "{result:?}");
+        assert_eq!(result.end, CallEnd::NotInstalled, "{result:?}");
         assert!(result.reason.contains("can't be run"), "{result:?}");
     }
+    bench.script("ocf/resource.d/test/Agent", "# A comment comes first.\n#!/bin/sh\nexit 7\n");
+    bench.expect(&Resource::new("it", "ocf:test:Agent"), "monitor", 7).await;
 }
 
 #[test]

@@ -9,6 +9,7 @@ Rules: LANG-12a.
 NOT_UNDER_PACEMAKER = "Pacemaker has no such command"
 NEEDS = ["/usr/lib/ocf/resource.d/heartbeat/NodeUtilization"]
 SECONDS = 40
+CANNOT_BEAR = {"busy-site": "the file lacks the other services"}
 CONFIG = """
 node 1: n1
 node 2: n2

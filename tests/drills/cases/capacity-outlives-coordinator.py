@@ -23,6 +23,9 @@ def steps(c):
     c.run("n1", "attrd_updater --utilization --name memory --update 2048")
     c.run("n2", "attrd_updater --utilization --name memory --update 8192")
     c.wait_running("vm", "n2")
+    c.expect(c.attempt("n2", "attrd_updater --name memory --update lots").status, "a capacity is no number")
+    c.admin("n1", "configure primitive job ocf:drill:Trace utilization memory=1024")
+    c.wait(lambda: c.where("job"), "job doesn't start")
     c.mark()
     c.forbid("n2 vm stop begins", "vm loses its place")
     for node in ("n3", "n1"):

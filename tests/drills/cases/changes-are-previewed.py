@@ -9,6 +9,7 @@ import json
 
 SECONDS = 70
 NOT_UNDER_PACEMAKER = "it uses commands of pengine"
+CANNOT_BEAR = {"busy-site": "the drill compares whole plans with the trace"}
 CONFIG = """
 node 1: n1
 node 2: n2

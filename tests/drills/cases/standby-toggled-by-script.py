@@ -9,6 +9,7 @@ Rules: EXEC-34.
 import time
 
 SECONDS = 120
+CANNOT_BEAR = {"crash": "the pause would count as the time of a move"}
 CONFIG = """
 node 1: n1
 node 2: n2

@@ -17,6 +17,9 @@ use super::settings::ExecutorSettings;
 use crate::core::{ASK_AUTOMATIC, Agent, AgentAction, AgentCall, AgentMetadata, CallEnd, IS_AUTOMATIC, WATCHDOG_AGENT, lists};
 use options::{Device, OFF};
 
+/// How long a fencing waits for the status of its own node, in milliseconds.
+const OWN_STATUS_MS: u32 = 5_000;
+
 pub(super) async fn run(
     context: &Context,
     call: &AgentCall,
@@ -49,6 +52,9 @@ pub(super) async fn run(
         // A device is started when it can be reached.
         "start" => device_call.act("monitor").await,
         "on" => device_call.unfence().await,
+        "off" | "reboot" if device_call.is_caller_cut_off().await => {
+            CallOutcome::exited(ocf_status::FAILED, "this node has lost its own access to the storage, so it was fenced first")
+        }
         // A device that can't reboot a node can cut it off from something, which is enough.
         "reboot" if device_call.lacks("reboot") => device_call.act("off").await,
         "list" => device_call.list().await,
@@ -159,6 +165,22 @@ impl DeviceCall<'_> {
             }
         }
         answer(port)
+    }
+
+    /// Whether the device says that the calling node is fenced. If it can't tell in time, the fencing goes on.
+    async fn is_caller_cut_off(&self) -> bool {
+        let (Some(port), Some(user)) = (self.parameter(AgentCall::OWN_PORT), self.parameter(AgentCall::USER)) else {
+            return false;
+        };
+        if self.lacks("status") {
+            return false;
+        }
+        let mut call = AgentCall { timeout_ms: OWN_STATUS_MS, ..self.call.clone() };
+        call.parameters.remove("pcmk_status_timeout");
+        call.parameters
+            .extend([(AgentCall::TARGET, user), (AgentCall::TARGET_PORT, port)].map(|(name, value)| (name.into(), value.into())));
+        let status = DeviceCall { call: &call, ..*self }.act("status").await;
+        (status.end, status.exit_status) == (CallEnd::Exited, ocf_status::NOT_RUNNING)
     }
 
     /// The agents for SCSI reservations answer "on" if any of their disks has the target's key. A fencing may have been interrupted

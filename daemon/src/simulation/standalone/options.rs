@@ -104,14 +104,13 @@ fn shutdown_escalation_limits_a_failing_shutdown() {
 #[test]
 fn a_node_does_as_much_at_once_as_is_configured() {
     let services: String = (0..6).map(|number| primitive(&format!("s{number}"))).collect();
-    let mut world = Alone::new(&services, &option("node-action-limit", "3"));
+    let mut world = Alone::new(&services, &option("node-action-limit", "2"));
     let mut most = 0;
     for _ in 0..500 {
         most = most.max(world.calls().filter(|call| call.interval_ms == 0).count());
         world.run_for(1);
     }
     world.settle();
-    // Probes leave the last place free (EXEC-38).
     assert_eq!((most, world.active().len()), (2, 6));
 }
 

@@ -126,6 +126,9 @@ impl AgentCall {
     /// The parameter of a call that only finds out whether a node is still unfenced.
     #[doc(hidden)]
     pub const INQUIRY: &'static str = "CRM_meta_inquiry";
+    /// The caller's own name for a storage device, if the target may have cut the caller off first.
+    #[doc(hidden)]
+    pub const OWN_PORT: &'static str = "CRM_meta_own_port";
     /// The parameter with the timeout of a fence action in milliseconds, if the device has no timeout of its own.
     pub const TIMEOUT: &'static str = "CRM_meta_timeout";
     /// The parameter of a call whose timeout nobody has configured.

@@ -122,8 +122,17 @@ impl Load {
     /// Whether one more action may start. Routine actions must not keep urgent ones waiting. So these ignore them under an estimated limit,
     /// and get the last place under a configured one, which is never exceeded.
     pub fn has_room(&self, demand: &Demand, urgency: Urgency, limits: &Limits) -> bool {
+        self.fits_in(demand, urgency, limits, urgency > Urgency::Routine)
+    }
+
+    /// The same for a probe or first monitor that an urgent action waits for. It may take the last place.
+    pub fn has_room_for_awaited(&self, demand: &Demand, limits: &Limits) -> bool {
+        self.fits_in(demand, Urgency::Routine, limits, true)
+    }
+
+    fn fits_in(&self, demand: &Demand, urgency: Urgency, limits: &Limits, takes_last_place: bool) -> bool {
         let is_routine = urgency == Urgency::Routine;
-        let configured = |limit: usize| if is_routine && limit > 1 { limit - 1 } else { limit };
+        let configured = |limit: usize| if !takes_last_place && limit > 1 { limit - 1 } else { limit };
         let counts = if limits.are_estimates && !is_routine { &self.urgent } else { &self.all };
         for node in demand.nodes() {
             let load = counts.nodes.get(node).copied().unwrap_or_default();

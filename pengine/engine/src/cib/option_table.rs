@@ -120,7 +120,7 @@ pub const OTHER_OPTIONS: &[KnownOption] = &[
     renamed("fencing-watchdog-timeout", "stonith-watchdog-timeout", "0", Any, "After this time, a lost node is assumed to have been reset by its watchdog; 0 disables this"),
     renamed("fencing-max-attempts", "stonith-max-attempts", "10", Any, "How often failed fencing is repeated at once"),
     option("load-threshold", "80%", Any, "The load above which a node gets fewer actions"),
-    option("node-action-limit", "0", Any, "How many actions may run at once on a node; 0 lets the node choose"),
+    option("node-action-limit", "0", Integer, "How many actions may run at once on a node; 0 lets the node choose"),
     option("cluster-ipc-limit", "500", Any, "How many messages may wait for a client"),
     option("pe-error-series-max", "-1", Any, "How many inputs with errors are kept"),
     option("pe-warn-series-max", "5000", Any, "How many inputs with warnings are kept"),

@@ -15,21 +15,11 @@ AGENTS = {
 if [ "$1" = start ]; then crm_attribute --promotion --update 10; fi
 exec /usr/lib/ocf/resource.d/drill/Trace "$@"
 """,
-    # As with SCSI reservations, a node that has lost the storage can't take it from another.
-    "fence_reservation": """#!/bin/sh
-[ "$1" != -o ] || exec fence_drill "$@"
-options=$(cat)
-case $options in *action=off* | *action=reboot*)
-    exec 9>>/srv/reservation && flock 9
-    printf 'action=status\\nport=%s\\n' "$(cat /run/drill/name)" | fence_drill || exit 1 ;;
-esac
-echo "$options" | fence_drill
-""",
 }
 DEVICES = {
     "power": 'stonith:fence_drill params pcmk_host_list="{nodes}" pcmk_delay_base="n1:3s"',
-    "storage": 'stonith:fence_reservation params pcmk_host_list="{nodes}" cuts=storage meta provides=unfencing\n'
-    "property stonith-action=off",
+    "storage": 'stonith:fence_drill params pcmk_host_list="{nodes}" cuts=storage pcmk_status_action=status '
+    "meta provides=unfencing\nproperty stonith-action=off",
 }
 # It runs on the node itself, because a load balancer may well reach a node that the other nodes don't.
 BALANCER = """

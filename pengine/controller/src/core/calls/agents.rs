@@ -40,6 +40,7 @@ pub(super) fn answer_agent(context: &mut Context, terms: &Terms, what: &AgentReq
         | AgentRequest::SetUtilization { .. } => return Ok(Next::Configure(ConfigurationChange::Agent(what.clone()))),
         AgentRequest::SetAttribute { name, value, node, private, dampening, .. } => {
             let name = stored_name(context, &name);
+            check_capacity(&name, value.as_deref())?;
             let (node, value) = (context.node_name(node.as_deref()), transient_value(&name, value.as_deref())?);
             if !terms.key.as_ref().is_some_and(|key| has_had_update(context, &name, key)) {
                 update_attribute(context, &node, &name, value.as_deref(), private, dampening);
@@ -63,6 +64,15 @@ pub(super) fn answer_agent(context: &mut Context, terms: &Terms, what: &AgentReq
         }
     };
     answer.map(|answer| Next::Answer(Answer::Agent(answer)))
+}
+
+fn check_capacity(name: &str, value: Option<&str>) -> Result<(), Rejection> {
+    match name.strip_prefix(pengine::record::REPORTED_CAPACITY).zip(value) {
+        Some((name, value)) if !value.parse::<i32>().is_ok_and(|amount| amount >= 0) => {
+            Err(Rejection::Mistake(format!("the capacity {name} must be a whole number, and not '{value}'")))
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Whether a request ends the pauses between repeated actions, as a person's change does (EXEC-34). A script that keeps a time stamp or

@@ -92,6 +92,7 @@ impl Executor {
         probe_after_lost_migrations(context);
         let next_retry = retry_left_nodes(context);
         forget_removed(context);
+        super::failed_starts::forget_failed_starts_of_proven(context);
         review_due_restarts(context);
         mark_cold_starts(context);
         self.compare_demoted_instances(context);

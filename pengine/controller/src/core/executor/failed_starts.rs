@@ -2,22 +2,49 @@
 
 use pengine::careful::MAKE_ROOM;
 use pengine::cib::{ElementRef, parse_bool, write_xml};
-use pengine::record::FAILED_START;
+use pengine::record::{Entry, FAILED_START};
 use pengine::{Cib, base_name};
 
 use crate::core::attributes::{set_transient_attribute, transient_attributes};
 use crate::core::context::Context;
 use crate::core::{CallResult, Operation};
 
+/// After so many seconds of running, a start has worked. A service with damaged data often starts, and dies a moment later.
+const PROVEN_S: i64 = 600;
+
 pub(super) fn note_start(context: &mut Context, operation: &Operation, result: &CallResult) {
-    if operation.action != "start" || context.document.named_option(&[MAKE_ROOM]).and_then(parse_bool) != Some(true) {
+    let may_count = operation.action == "start" || operation.action == "monitor" && operation.interval_ms > 0;
+    if !may_count
+        || !operation.is_failure(result)
+        || context.document.named_option(&[MAKE_ROOM]).and_then(parse_bool) != Some(true)
+    {
         return;
     }
-    let primitive = base_name(&operation.resource);
-    if operation.is_failure(result) {
-        set_transient_attribute(context, &operation.node, &format!("{FAILED_START}{primitive}"), Some("true"));
-    } else {
-        forget_failed_starts(context, None, |known| known == primitive);
+    let history = context.document.history(&operation.node, &operation.resource);
+    if !history.is_some_and(|history| has_run_long(context, history)) {
+        let name = format!("{FAILED_START}{}", base_name(&operation.resource));
+        set_transient_attribute(context, &operation.node, &name, Some("true"));
+    }
+}
+
+fn has_run_long(context: &Context, history: ElementRef<'_>) -> bool {
+    let is_up =
+        |entry: &Entry<'_>| ["start", "promote", "demote", "migrate_from"].iter().any(|action| entry.is_successful(action));
+    let since = Entry::all_in(history).filter(is_up).filter_map(|entry| entry.changed_at()).max();
+    since.is_some_and(|since| context.now.epoch_s.saturating_sub(since) >= PROVEN_S)
+}
+
+/// Forgets the records of the primitives that have worked somewhere since. Only a decision reads them, so it is enough to do that then.
+pub(super) fn forget_failed_starts_of_proven(context: &mut Context) {
+    if context.document.named_option(&[MAKE_ROOM]).and_then(parse_bool) != Some(true) {
+        return;
+    }
+    let mut proven = Vec::from_iter(records(context).into_iter().map(|(_, primitive)| primitive));
+    proven.retain(|primitive| {
+        context.document.histories_of(&[primitive.as_str()].into()).any(|(_, history)| has_run_long(context, history))
+    });
+    if !proven.is_empty() {
+        forget_failed_starts(context, None, |primitive| proven.iter().any(|known| known == primitive));
     }
 }
 

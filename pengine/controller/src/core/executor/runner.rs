@@ -215,7 +215,12 @@ impl TransitionRunner {
             for (demand, waiting) in queues {
                 if let Some(&next) = waiting.first()
                     && first.is_none_or(|(known, ..)| next < known)
-                    && demand.as_ref().is_none_or(|demand| load.has_room(demand, urgency, &self.limits))
+                    && demand.as_ref().is_none_or(|demand| match (urgency, next.0) {
+                        (Urgency::Routine, Reverse(priority)) if priority > LEAST_PRIORITY => {
+                            load.has_room_for_awaited(demand, &self.limits)
+                        }
+                        _ => load.has_room(demand, urgency, &self.limits),
+                    })
                 {
                     first = Some((next, urgency, demand));
                 }

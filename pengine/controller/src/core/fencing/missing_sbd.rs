@@ -9,10 +9,11 @@ use crate::core::context::Context;
 pub(super) const SBD_AGENT: &str = "fence_sbd";
 
 /// Whether a node's last daemon found no sbd with disks. sbd starts and stops with corosync, so that holds as long as the daemon runs.
-/// A node that was never seen is taken to be set up like the online ones.
+/// A cluster node that was never seen is taken to be set up like the online ones. Nothing is known about a remote node.
 pub(super) fn lacks_sbd(context: &Context, node: &str) -> bool {
     let told = |node: &str| context.shared.fencing.daemon(node).map(|daemon| daemon.lacks_sbd);
-    told(node).unwrap_or_else(|| context.members.online().members.iter().all(|member| told(&member.name) == Some(true)))
+    let all_lack_it = || context.members.online().members.iter().all(|member| told(&member.name) == Some(true));
+    !context.is_remote(node) && told(node).unwrap_or_else(all_lack_it)
 }
 
 pub(super) fn reason(node: &str) -> String {

@@ -3,6 +3,8 @@
 use pengine::fencing::{FenceSetup, RACE_DELAY_MS};
 use pengine_control::Happening;
 
+use crate::core::attributes::newest_attribute;
+use crate::core::calls::agents::permanent_attribute;
 use crate::core::context::Context;
 use crate::core::status_change::{is_down, node_state};
 
@@ -30,6 +32,17 @@ fn delay_of_loser(context: &Context, setup: &FenceSetup, target: &str) -> Option
         return None;
     }
     // The scheduler adds the delay for priorities only to its own fencings, and a request may come first on both sides.
-    let by_name = || setup.race(&own.name, target).filter(|race| race.winner == target).map(|_| RACE_DELAY_MS);
-    setup.priority_delay_ms(target).or_else(by_name)
+    let by_default = || {
+        let by_name = if setup.race(&own.name, target)?.winner == target { RACE_DELAY_MS } else { 0 };
+        // Each side judges only by its own standby, so their delays differ even if they disagree about the other's.
+        let by_standby = if is_in_standby(context, &own.name) { 2 * RACE_DELAY_MS } else { 0 };
+        Some(by_name + by_standby).filter(|&delay_ms| delay_ms > 0)
+    };
+    setup.priority_delay_ms(target).or_else(by_default)
+}
+
+fn is_in_standby(context: &Context, node: &str) -> bool {
+    let value =
+        newest_attribute(context, node, "standby").or_else(|| permanent_attribute(context.document.cib(), node, "standby"));
+    value.is_some_and(pengine::cib::is_true)
 }

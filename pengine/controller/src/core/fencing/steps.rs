@@ -9,11 +9,13 @@ use pengine_control::Happening;
 
 use super::attempt::{self, Step};
 use super::members::reason_to_call_off;
-use super::missing_sbd;
 use super::procedure::{ASK_AUTOMATIC, Activity, Fencing, IS_AUTOMATIC, has_succeeded, reason_of};
 use super::self_reset::{begin_self_reset, wait_for_reset};
 use super::{Fencer, UNFENCE, device, fence_setup, key, share_fencing};
+use super::{UNFENCED, missing_sbd};
+use crate::core::attributes::newest_attribute;
 use crate::core::context::Context;
+use crate::core::may_have_rival;
 use crate::core::open_commands::Purpose;
 use crate::core::shared::Deadline;
 use crate::core::{AgentCall, CallResult, Command, Work};
@@ -171,6 +173,9 @@ fn begin_step(context: &mut Context, fencing: &mut Fencing, step: &Step, devices
     };
     let Some(action) = action else { return fencing.pass_step() };
     let mut call = device::call(&used, &fencing.record.target, &caller, action, fencing_timeout_ms(context, fencing));
+    if is_strike && let Some(port) = own_port_to_check(context, id, &caller, &fencing.record.target, devices) {
+        call.parameters.insert(AgentCall::OWN_PORT.to_owned(), port);
+    }
     match step {
         Step::SwitchOn(_) => drop(call.parameters.insert(AgentCall::AFTER_OFF.to_owned(), "true".to_owned())),
         Step::Act(..) => fencing.record.caller = Some(caller.clone()),
@@ -178,6 +183,17 @@ fn begin_step(context: &mut Context, fencing: &mut Fencing, step: &Step, devices
     }
     let is_enough = fencing.strikes_with_next_step();
     command_step(context, fencing, caller, call, is_enough);
+}
+
+/// The loser of a race outlasts a storage fencing, and a SAN switch would still let it cut the winner off. So it first asks the device
+/// whether it has its own access (STON-48).
+fn own_port_to_check(context: &Context, id: &str, caller: &str, target: &str, devices: &FenceSetup) -> Option<String> {
+    let is_contested = may_have_rival(&context.document, context.members.corosync()?, context.members.node_list());
+    let had_access = devices.unfences(id) && newest_attribute(context, caller, UNFENCED).is_some();
+    if !is_contested || !had_access || context.is_online(target) {
+        return None;
+    }
+    devices.as_called_by(id, caller, caller).map(|used| used.port)
 }
 
 pub(super) fn command_step(context: &mut Context, fencing: &mut Fencing, node: String, call: AgentCall, is_enough: bool) {

@@ -33,7 +33,9 @@ pub(super) fn records_of_lost(context: &Context) -> Vec<(String, LossRecord)> {
     };
     let record = |node: String| {
         let begun = context.commands.operations().filter(|operation| operation.node == node || operation.is_migration());
-        let under_way = begun.map(|operation| base_name(&operation.resource).to_owned()).chain(unseen.iter().cloned()).collect();
+        let had = context.document.histories().filter(|&(at, history)| at == node && !LossRecord::shows_stopped(history));
+        let names = begun.map(|operation| operation.resource.as_str()).chain(had.filter_map(|(_, history)| history.id()));
+        let under_way = names.map(|name| base_name(name).to_owned()).chain(unseen.iter().cloned()).collect();
         (node, LossRecord { term: context.commands.last().term(), under_way })
     };
     lost.into_iter().map(record).collect()

@@ -12,6 +12,14 @@ pub(crate) fn starts_of_group<'r>(run: &'r SchedulerState<'_>, member: ResourceI
     group.into_iter().flat_map(|group| &run[group].actions).copied().filter(|&action| run[action].task == Task::Start)
 }
 
+/// The resource that a step is about. The milestones of groups and clones have it only in their names, such as `site_stop_0`.
+fn subject(step: &PlanStep) -> &str {
+    match step.key.rsplitn(3, '_').nth(2) {
+        Some(resource) if step.instance().is_none() => resource,
+        _ => step.primitive(),
+    }
+}
+
 impl Plan {
     /// These orderings. A node that shuts down doesn't wait.
     pub(super) fn fencing_before_stops(&self) -> Vec<Precedence> {
@@ -23,11 +31,11 @@ impl Plan {
         let after = self.with_dependents(is_fencing);
         let before = self.inputs().reach(&fencing);
         let later = self.steps.iter().filter(|step| after.contains(&step.id));
-        let come_back: BTreeSet<&str> = later.filter(|step| step.verb.brings_up()).map(PlanStep::primitive).collect();
+        let come_back: BTreeSet<&str> = later.filter(|step| step.verb.brings_up()).map(subject).collect();
         let leaving: BTreeSet<Option<&str>> = self.steps_of(Verb::Shutdown).map(PlanStep::node).collect();
         let has_to_wait = |step: &PlanStep| {
             step.verb.takes_down()
-                && come_back.contains(step.primitive())
+                && come_back.contains(subject(step))
                 && !leaving.contains(&step.node())
                 && !after.contains(&step.id)
                 && !before.contains(&step.id)

@@ -6,9 +6,9 @@
 use std::collections::BTreeSet;
 
 use super::node_states;
-use crate::analysis::record::{Entry, FAILED_FENCING, LossRecord};
+use crate::analysis::record::{FAILED_FENCING, LossRecord};
 use crate::cib::{Cib, ElementRef};
-use crate::model::{Cluster, NodeId, Places, Precautions, Role};
+use crate::model::{Cluster, Discovery, NodeId, Places, Precautions};
 use crate::read::history::matching::base_name;
 use crate::schedule::Schedule;
 
@@ -21,20 +21,20 @@ pub(super) fn has_any(cluster: &Cluster) -> bool {
     cluster.nodes.ids().any(|node| record_of(cluster, node).is_some())
 }
 
-/// Whether the last word of an agent was that it runs nothing. The scheduler also takes a failure for that once it has expired.
-fn shows_stopped(history: ElementRef<'_>) -> bool {
-    let is_stopped = |last: Entry<'_>| {
-        last.is_successful("stop") || last.is_probe() && (last.is_masked_probe() || last.reported_role() == Some(Role::Stopped))
-    };
-    Entry::all_in(history).all(|entry| !entry.is_pending()) && Entry::last_in(history).is_some_and(is_stopped)
+/// The primitives that the configuration keeps from being probed on a node, as on one that only gives its vote. They have a history there
+/// only if the cluster has started them there.
+fn never_probed(cluster: &Cluster, node: NodeId) -> impl Iterator<Item = &str> {
+    let is_exempt = move |id| cluster.allowed[id].get(node).is_some_and(|allowed| allowed.discovery == Discovery::Never);
+    let primitives = cluster.resources.iter().filter(move |&(id, resource)| resource.is_primitive() && is_exempt(id));
+    primitives.map(|(_, resource)| resource.xml_id.as_str())
 }
 
 /// The primitives that can't be active on a lost node.
-fn stopped_on<'c>(cib: &'c Cib, cluster: &Cluster, node: NodeId, record: &LossRecord) -> BTreeSet<&'c str> {
+fn stopped_on<'c>(cib: &'c Cib, cluster: &'c Cluster, node: NodeId, record: &LossRecord) -> BTreeSet<&'c str> {
     let states = node_states(cib).filter(|state| state.attr("uname") == Some(&cluster[node].name));
-    let (mut stopped, mut doubtful) = (BTreeSet::new(), BTreeSet::new());
+    let (mut stopped, mut doubtful) = (BTreeSet::from_iter(never_probed(cluster, node)), BTreeSet::new());
     for history in states.flat_map(ElementRef::descendants).filter(|element| element.name() == "lrm_resource") {
-        let kind = if shows_stopped(history) { &mut stopped } else { &mut doubtful };
+        let kind = if LossRecord::shows_stopped(history) { &mut stopped } else { &mut doubtful };
         kind.extend(history.id().map(base_name));
     }
     // The target of an unfinished migration is active, although only the history of the source shows it.

@@ -25,7 +25,14 @@ pub fn check_change(before: &str, after: &str, state: Option<&Cib>, now: i64) ->
     let mut collector = collect(&new, &new_cib, now);
     rule_names::check(&mut collector, state);
     check_ended_monitors(&mut collector, &old);
-    let found = collector.finish_with_typos();
+    let mut found = collector.finish_with_typos();
+    // The configuration doesn't show the capacities that nodes report (ATTR-16).
+    let mut of_status = state.section("status").into_iter().flat_map(crate::cib::ElementRef::descendants);
+    if found.iter().any(|(finding, _)| finding.code == Code::UnofferedUtilization)
+        && of_status.any(|pair| pair.attr("name").is_some_and(|name| name.starts_with(crate::record::REPORTED_CAPACITY)))
+    {
+        found.retain(|(finding, _)| finding.code != Code::UnofferedUtilization);
+    }
     if found.is_empty() {
         return Vec::new();
     }

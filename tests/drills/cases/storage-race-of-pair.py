@@ -1,0 +1,29 @@
+"""The loser of a race for the storage doesn't cut the winner off afterwards.
+
+Situation: two nodes are fenced by a SAN switch, which a fenced node can still reach. Their link is cut. n1 wins, and n2
+stays on.
+Right result: n1 keeps its storage, and runs web.
+Rules: STON-48.
+"""
+
+NOT_UNDER_PACEMAKER = "Pacemaker's nodes fence each other"
+NODES = 2
+TOKEN = 3
+SECONDS = 45
+CONFIG = """
+node 1: n1
+node 2: n2
+primitive disk stonith:fence_drill params pcmk_host_list="n1 n2" cuts=storage pcmk_status_action=status \\
+    meta provides=unfencing
+primitive web ocf:drill:Trace op monitor interval=5s
+location web-home web 100: n2
+property stonith-action=off
+"""
+
+
+def steps(c):
+    c.start(web="n2")
+    c.may_fence("n2")
+    c.cut_link("n2")
+    c.wait("n1 web start done", "n1 does not take over")
+    c.watch(20)
