@@ -89,7 +89,9 @@ impl Joining {
         let informed = BTreeSet::from_iter(self.joins.keys().filter(|&&id| self.is_informed(id, agreement)));
         match self.joins.get(&id).and_then(|join| join.term) {
             Some(last) if informed.contains(&id) && 2 * informed.len() > listed => {
-                Continuity::After { term: last.number, has_its_coordinator: informed.contains(&last.coordinator) }
+                // A command may have reached only the lost nodes, and not even its sender.
+                let was_at_rest = self.details.get(&last.coordinator).is_some_and(|details| details.was_at_rest);
+                Continuity::After { term: last.number, was_at_rest: was_at_rest && informed.contains(&last.coordinator) }
             }
             _ => Continuity::Broken,
         }
@@ -321,6 +323,7 @@ impl ClusterNode {
     pub(super) fn handle_view(&mut self, view: View) {
         self.view = view;
         self.assembly.forget();
+        let was_at_rest = self.coordinator.as_ref().is_some_and(|coordinator| !coordinator.core().has_open_operations());
         if let Some(coordinator) = self.coordinator.take() {
             self.transitions = coordinator.transitions();
         }
@@ -363,9 +366,10 @@ impl ClusterNode {
             remote_states: RemoteState::texts(self.replica.document().cib(), |remote| remote.host() == Some(&self.settings.node)),
             fenced_remotes: FencedRemote::all(self.replica.document().cib()),
             paused_ms,
+            was_at_rest,
         };
         self.outgoing = Envelope::default();
-        self.leases.end_term();
+        self.leases.forget_renewals();
         self.outgoing.leases = self.leases.rests(self.now.monotonic_ms);
         self.outgoing.supplement(Supplement::Join(Box::new(details)));
         self.outgoing.push(Message::Join(Box::new(join)));
@@ -512,6 +516,7 @@ impl ClusterNode {
         let last = self.replica.last_term().map(|last| (last.term.number, has_decided));
         debug_assert!(last <= Some((agreement.term.number, false)), "a term with decisions is followed by a higher one");
         let Stage::Joining(joining) = std::mem::replace(&mut self.stage, Stage::InTerm(agreement.term)) else { return };
+        self.leases.forget_renewals();
         let continuity = match self.replica.knows_members() {
             true => joining.continuity(self.id, agreement, self.node_list.nodes.len()),
             false => Continuity::Broken,

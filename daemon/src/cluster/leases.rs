@@ -48,8 +48,8 @@ impl Leases {
         Self { began_s: now.epoch_s, ..Self::default() }
     }
 
-    /// A renewal of an ended term may come back although no other node has got it.
-    pub(super) fn end_term(&mut self) {
+    /// Must be called when a term or a join ends. A renewal from before may come back although no other node has got it, so it doesn't count.
+    pub(super) fn forget_renewals(&mut self) {
         (self.sent_ms, self.returned_ms) = (None, None);
     }
 

@@ -60,6 +60,9 @@ pub(super) struct JoinDetails {
     pub(super) fenced_remotes: BTreeMap<String, FencedRemote>,
     /// For how many milliseconds corosync had paused when this view ended the node's term. 0 if it was in no term.
     pub(super) paused_ms: u64,
+    /// It was the coordinator of the term that this view has ended, and had no operation under way.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) was_at_rest: bool,
 }
 
 impl JoinDetails {

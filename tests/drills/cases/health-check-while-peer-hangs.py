@@ -45,4 +45,6 @@ def steps(c):
     if c.is_on("n3"):
         c.signal("n3", "CONT")
     c.wait_online("n1", "n2")
-    c.expect(" 200 " in answer(c), "n1 does not serve afterwards")
+    for _ in range(18):  # longer than a lease
+        c.expect(" 200 " in answer(c), "n1 stops serving after the join")
+        c.watch(1)

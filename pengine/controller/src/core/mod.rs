@@ -265,6 +265,13 @@ impl Core {
         self.configurator.is_save_urgent(&self.context)
     }
 
+    /// Whether an operation has been commanded, and has not ended.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_open_operations(&self) -> bool {
+        self.context.commands.operations().next().is_some()
+    }
+
     /// What the change needs that is being saved.
     pub fn save_demand(&self) -> SaveDemand {
         self.configurator.save_demand(&self.context)

@@ -33,7 +33,8 @@ pub enum Continuity {
     #[default]
     Unbroken,
     /// More than half of all nodes come straight from this term, so no other term has had a majority since.
-    After { term: u64, has_its_coordinator: bool },
+    /// `was_at_rest` if its coordinator is among them, and had no operation under way.
+    After { term: u64, was_at_rest: bool },
     /// Another partition may have had a majority meanwhile.
     Broken,
 }

@@ -5,7 +5,6 @@
 
 use std::collections::BTreeSet;
 
-use pengine::cib::{ElementRef, parse_bool};
 use pengine::record::{FAILED_FENCING, LossRecord};
 use pengine::{Snapshot, base_name};
 
@@ -27,8 +26,7 @@ pub(super) fn records_of_lost(context: &Context) -> Vec<(String, LossRecord)> {
     let unseen = match context.members.continuity {
         Continuity::Broken => return Vec::new(),
         Continuity::Unbroken => BTreeSet::new(),
-        // The commands for a lost node went with the last coordinator's memory, but each has left an entry in the history.
-        Continuity::After { has_its_coordinator: true, .. } if records_all_pending(context) => BTreeSet::new(),
+        Continuity::After { was_at_rest: true, .. } => BTreeSet::new(),
         Continuity::After { .. } => unsettled_primitives(context),
     };
     let record = |node: String| {
@@ -80,16 +78,7 @@ fn has_sole_quorum(context: &Context) -> bool {
     is_exclusive && 2 * online.members.len() > all && !context.document.has_quorum_policy(&["ignore", "freeze"])
 }
 
-fn records_all_pending(context: &Context) -> bool {
-    let elements = context.document.cib().section("configuration").into_iter().flat_map(ElementRef::descendants);
-    let mut settings = elements.filter_map(|element| match element.attr("name") {
-        Some("record-pending") => element.attr("value"),
-        _ => element.attr("record-pending"),
-    });
-    settings.all(|value| parse_bool(value) != Some(false))
-}
-
-/// The primitives whose start a lost coordinator may have commanded in a message that only lost nodes have got. It can't have done so
+/// The primitives whose start the last coordinator may have commanded in a message that only lost nodes have got. It can't have done so
 /// for one whose instances are all active here, because the stop of one of them would have had to come first.
 fn unsettled_primitives(context: &Context) -> BTreeSet<String> {
     let status = Snapshot::read(context.document.cib(), &context.engine_settings()).status();
