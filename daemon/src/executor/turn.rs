@@ -19,6 +19,9 @@ use crate::node::NodeEvent;
 /// How often the coordinator hears that a call still waits.
 const REMINDER_INTERVAL: Duration = Duration::from_secs(1);
 
+/// The least time for finding an agent's file. On a busy machine that may take longer than a short timeout.
+const LOOKUP_TIME: Duration = Duration::from_secs(10);
+
 /// What a call has when its agent may begin.
 struct Turn {
     permit: Permit,
@@ -66,7 +69,7 @@ impl Context {
     /// The place comes last, so that a call which hangs before it takes none.
     async fn prepare(&self, call: &AgentCall) -> Result<Turn, CallOutcome> {
         let file = match timeout(
-            Duration::from_millis(call.timeout_ms.into()),
+            Duration::from_millis(call.timeout_ms.into()).max(LOOKUP_TIME),
             self.agent_files.find(&self.settings, &call.agent),
         )
         .await

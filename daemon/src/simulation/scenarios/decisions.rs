@@ -11,8 +11,10 @@ use crate::simulation::world::World;
 /// NODE-28: each of these events interrupts a transition. So the second start belongs to a later one.
 #[test]
 fn events_interrupt_a_transition() {
-    let events: [fn(&mut World); 9] = [
+    let events: [fn(&mut World); 10] = [
         |_| {},
+        // Nothing reads this attribute (EXEC-38).
+        |world| drop(world.tool(2, attribute_update("uptime", Some("1"), Lifetime::Reboot, false, None))),
         |world| world.crash_service(3, "other"),
         |world| world.change(1, mark(1)),
         |world| world.change(1, ticket_change("here", true)),
@@ -24,7 +26,8 @@ fn events_interrupt_a_transition() {
     ];
     let services = "primitive first Dummy op start timeout=120s\nprimitive second Dummy\n\
                     group both first second meta target-role=Stopped\nlocation home both 100: n2\n\
-                    primitive other Dummy op monitor interval=2s\nlocation away other 100: n3";
+                    primitive other Dummy op monitor interval=2s\nlocation away other 100: n3\n\
+                    location busy other rule -1: load gt 5";
     for (number, event) in events.into_iter().enumerate() {
         let mut world = Site::of(3).running(&format!("{POWER}{services}"));
         world.fault(2, "first", "start", Fault::Holds);
@@ -39,7 +42,7 @@ fn events_interrupt_a_transition() {
             let entry = entries.find(|entry| entry.parent().unwrap().id() == Some(resource)).unwrap();
             entry.attr("transition-key").unwrap().split(':').nth(1).unwrap().to_owned()
         };
-        assert_eq!(transition_of("first") != transition_of("second"), number > 0, "event {number}");
+        assert_eq!(transition_of("first") != transition_of("second"), number > 1, "event {number}");
     }
 }
 

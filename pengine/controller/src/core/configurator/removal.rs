@@ -346,7 +346,9 @@ fn not_stopped(context: &Context, primitives: &Ids) -> Ids {
 /// The primitives whose start is under way. Their histories may not show it yet.
 fn starting(context: &Context) -> impl Iterator<Item = &str> {
     context.commands.iter().filter_map(|command| match &command.work {
-        Work::Operation(operation) if operation.action == "start" => Some(base_name(&operation.resource)),
+        Work::Operation(operation) if operation.action == "start" && stops_before_removal(&format!("{}:", operation.class)) => {
+            Some(base_name(&operation.resource))
+        }
         _ => None,
     })
 }

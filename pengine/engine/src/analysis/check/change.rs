@@ -29,7 +29,9 @@ pub fn check_change(before: &str, after: &str, state: Option<&Cib>, now: i64) ->
     // The configuration doesn't show the capacities that nodes report (ATTR-16).
     let mut of_status = state.section("status").into_iter().flat_map(crate::cib::ElementRef::descendants);
     if found.iter().any(|(finding, _)| finding.code == Code::UnofferedUtilization)
-        && of_status.any(|pair| pair.attr("name").is_some_and(|name| name.starts_with(crate::record::REPORTED_CAPACITY)))
+        && of_status.any(|pair| {
+            pair.attr("name").is_some_and(|name| name.starts_with(crate::read::status::attributes::REPORTED_CAPACITY))
+        })
     {
         found.retain(|(finding, _)| finding.code != Code::UnofferedUtilization);
     }
