@@ -15,8 +15,10 @@ const INFINITE_PRIORITY: i32 = 1_000_000;
 /// The priority of the probes and first monitors that no urgent action waits for.
 const LEAST_PRIORITY: i32 = -INFINITE_PRIORITY;
 
-/// The priorities and indexes of actions, by the nodes that they need, the most urgent first.
-type Queues = BTreeMap<Option<Demand>, BTreeSet<(Reverse<i32>, usize)>>;
+/// The priority and the index of an action that may start.
+type Ready = (Reverse<i32>, usize);
+/// Such actions by the nodes that they need, the most urgent first.
+type Queues = BTreeMap<Option<Demand>, BTreeSet<Ready>>;
 
 /// The state of an action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -210,7 +212,7 @@ impl TransitionRunner {
 
     /// Starts the most urgent action that may start, and returns its index.
     pub fn start_next(&mut self, load: &Load) -> Option<usize> {
-        let mut first: Option<((Reverse<i32>, usize), Urgency, &Option<Demand>)> = None;
+        let mut first: Option<(Ready, Urgency, &Option<Demand>)> = None;
         for (urgency, queues) in [(Urgency::Recovery, &self.ready), (Urgency::Routine, &self.ready_routine)] {
             for (demand, waiting) in queues {
                 if let Some(&next) = waiting.first()
