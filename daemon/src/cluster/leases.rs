@@ -22,6 +22,9 @@ const WANTED_MS: u64 = 60_000;
 /// For how long the first health checks wait for the lease, in milliseconds.
 const FIRST_WAIT_MS: u64 = 1_000;
 
+/// The `admin_epoch` and the `epoch` of a configuration.
+type Epochs = (u32, u32);
+
 /// This node's lease, and what it knows of those of the others. All moments are in milliseconds.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Leases {
@@ -36,7 +39,7 @@ pub(super) struct Leases {
     /// The primitives that this node has started or promoted after the loss of another, with the end of that one's lease.
     taken_over: BTreeMap<NodeId, (u64, BTreeSet<String>)>,
     /// The result of [`FenceSetup::power_agents`], and the version of the configuration that it is for.
-    power_agents: Option<((u32, u32), Option<Vec<Agent>>)>,
+    power_agents: Option<(Epochs, Option<Vec<Agent>>)>,
     /// The members of corosync during the last renewal in a term.
     ring: BTreeSet<String>,
     /// When this daemon began, in seconds since the epoch.

@@ -67,7 +67,10 @@ impl Place {
     /// Releases the place of a monitor as soon as its agent only waits, as for a name server. Otherwise a few hundred slow monitors would
     /// hold up all others for minutes. Never returns.
     pub(super) async fn release_when_idle<T>(&self, record: &Path) -> T {
-        while self.is_routine {
+        if !self.is_routine {
+            return std::future::pending().await;
+        }
+        loop {
             sleep(LOOK_INTERVAL).await;
             let free =
                 self.taken.lock().unwrap_or_else(PoisonError::into_inner).as_ref().map(|it| it.semaphore().available_permits());
