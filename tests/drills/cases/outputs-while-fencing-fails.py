@@ -1,7 +1,7 @@
 """No output promises what waits for a fencing that fails.
 
 Situation: n3 is lost with web on it, and its fence device fails. An administrator tries changes, and then confirms
-that n3 is off.
+that n3 is off. With no-quorum-policy=freeze, every start waits for the fencing.
 Right result: each output names the fencing, and the history puts the recovery under the confirmation.
 """
 
@@ -16,6 +16,7 @@ primitive mail ocf:drill:Trace op monitor interval=5s
 primitive batch ocf:drill:Trace meta target-role=Stopped
 location web-home web 100: n3
 location mail-home mail 100: n1
+property no-quorum-policy=freeze
 """
 
 
