@@ -22,7 +22,7 @@ AGENTS = {
     "Scoring": """#!/bin/sh
 if [ "$1" = monitor ] && [ -e /run/drill/db.state ]; then
     . "$OCF_ROOT/lib/heartbeat/ocf-directories"
-    [ "$(cat /run/drill/name)" = n2 ] && score=100 || score=10
+    [ "$(cut -c 2- /run/drill/name)" = 2 ] && score=100 || score=10
     "$HA_SBIN_DIR/crm_attribute" --lifetime reboot --name master-db --update $score || exit 1
 fi
 exec /usr/lib/ocf/resource.d/drill/Trace "$@"
