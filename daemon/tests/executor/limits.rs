@@ -134,9 +134,9 @@ async fn calls_are_cancelled_whether_they_run_or_wait() {
     let mut bench = Bench::with(|settings| settings.most_at_once = 1);
     let endless = agent(&bench, "echo $$ >running; while :; do sleep 0.01; done");
     let running = bench.begin(&endless, "start");
-    let waiting = bench.begin(&endless, "promote");
     let file = bench.path("running");
     eventually("the first one runs", || fs::read_to_string(&file).is_ok_and(|pid| pid.ends_with('\n'))).await;
+    let waiting = bench.begin(&endless, "promote");
     bench.cancel(waiting);
     let result = bench.end(waiting).await;
     assert_eq!((result.end, result.reason.as_str(), result.exec_ms), (CallEnd::Cancelled, "promote was cancelled", 0));
