@@ -51,6 +51,12 @@ impl Machine<'_> {
         }
     }
 
+    /// A tar file with those of these paths that exist. They are relative to the root directory.
+    pub(super) fn pack(&self, paths: &[&str]) -> Result<Vec<u8>, CommandError> {
+        let existing = format!(r#"for path in {}; do [ ! -e "$path" ] || echo "$path"; done"#, paths.join(" "));
+        self.run(&format!("cd / && {existing} | tar --create --file - --dereference --hard-dereference --files-from -"), b"")
+    }
+
     fn failure(&self, command: &str, reason: &str) -> CommandError {
         match self.address {
             Some(address) => {

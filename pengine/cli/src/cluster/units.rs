@@ -35,7 +35,7 @@ pub(super) fn take_over(from: Machine<'_>, joining: Member<'_>) -> Result<Vec<&'
     if model.is_enabled(SBD_UNIT) && !own.is_enabled(SBD_UNIT) {
         // A machine may know the shared disks by other names.
         if own.sbd_disks() == 0 {
-            copy(from, joining.machine, "etc/default/sbd etc/sysconfig/sbd")?;
+            copy(from, joining.machine, &["etc/default/sbd", "etc/sysconfig/sbd"])?;
         }
         enable(joining, &own, SBD_UNIT)?;
     }
@@ -43,15 +43,14 @@ pub(super) fn take_over(from: Machine<'_>, joining: Member<'_>) -> Result<Vec<&'
         return Ok(Vec::new());
     }
     // All nodes of a cluster show the same certificate to the device's server.
-    copy(from, joining.machine, "etc/corosync/qdevice")?;
+    copy(from, joining.machine, &["etc/corosync/qdevice"])?;
     enable(joining, &own, QUORUM_DEVICE_UNIT)?;
     Ok(vec![QUORUM_DEVICE_UNIT])
 }
 
-fn copy(from: Machine<'_>, to: Machine<'_>, paths: &str) -> Result<(), CommandError> {
-    let existing = format!(r#"for path in {paths}; do [ ! -e "$path" ] || echo "$path"; done"#);
-    let files = from.run(&format!("cd / && {existing} | tar --create --file - --dereference --files-from -"), b"")?;
-    to.run("tar --extract --file - --directory /", &files).map(drop)
+/// A file that is replaced stays beside the new one, with `~` after its name. Somebody may have edited it for this machine.
+fn copy(from: Machine<'_>, to: Machine<'_>, paths: &[&str]) -> Result<(), CommandError> {
+    to.run("tar --extract --backup=simple --file - --directory /", &from.pack(paths)?).map(drop)
 }
 
 fn enable(Member { name, machine }: Member<'_>, setup: &Setup, unit: &str) -> Result<(), CommandError> {

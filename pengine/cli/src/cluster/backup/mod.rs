@@ -52,11 +52,9 @@ impl BackupArgs {
         if self.file.exists() && !self.force {
             return Err(CommandError::new(status::CANNOT_CREATE, format_args!("{file} exists; --force replaces it")));
         }
-        let existing = format!(r#"for path in {}; do [ ! -e "$path" ] || echo "$path"; done"#, SETTINGS.join(" "));
-        let pack = format!("cd / && {existing} | tar --create --file - --dereference --hard-dereference --files-from -");
         let (mut nodes, mut gaps) = (BTreeMap::new(), Vec::new());
         for (member, setup) in members.iter().zip(Setup::of_all(members.iter().map(|member| member.machine))?) {
-            match setup.and_then(|_| member.machine.run(&pack, b"")) {
+            match setup.and_then(|_| member.machine.pack(&SETTINGS)) {
                 Ok(settings) => drop(nodes.insert(member.name.to_owned(), settings)),
                 Err(error) => gaps.push(format!("{}: {}", member.name, error.message)),
             }
