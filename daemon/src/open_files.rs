@@ -35,7 +35,7 @@ pub(crate) fn of_agents() -> u64 {
     *ORIGINAL.get_or_init(|| std::env::var(VARIABLE).ok().and_then(|limit| limit.parse().ok()).unwrap_or_else(present))
 }
 
-/// How many things may be open if each is allowed so many files of the limit.
+/// The limit of open files, divided by `files`. Each kind of connection or call gets its own limit that way.
 pub(crate) fn one_in(files: u64) -> usize {
     usize::try_from(present().min(ENOUGH) / files).unwrap_or(usize::MAX).max(1)
 }

@@ -84,7 +84,7 @@ impl Joining {
         agreement.state_source.is_some_and(|source| progress(source) == progress(id))
     }
 
-    /// What a node knows of the time before the new term, if it has had the last term's decisions. So many nodes are listed.
+    /// Whether the new term follows the last one without a gap, as far as this node knows. `listed` is the number of nodes in corosync's list.
     fn continuity(&self, id: NodeId, agreement: &Agreement, listed: usize) -> Continuity {
         let informed = BTreeSet::from_iter(self.joins.keys().filter(|&&id| self.is_informed(id, agreement)));
         match self.joins.get(&id).and_then(|join| join.term) {

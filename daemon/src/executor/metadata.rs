@@ -16,9 +16,10 @@ use crate::core::{Agent, AgentAction, AgentCall, AgentClass, AgentMetadata, Agen
 use crate::inbox::Inbox;
 use crate::node::NodeEvent;
 
-/// How often an agent is asked that can't print them. Before a start or a stop it is asked again, unless that takes long: it may need
-/// a file system that was not mounted at first, and its advice decides the timeout.
+/// How often an agent is asked for meta-data that it can't print.
 const MAX_TRIES: u32 = 3;
+/// An agent that fails within this time is asked again before each start and stop. It may need a file system that was not mounted at
+/// first, and its advice decides the timeout.
 const QUICK: Duration = Duration::from_secs(2);
 
 /// The meta-data of all agents.

@@ -1,4 +1,4 @@
-//! Remembers where starts have failed, so that `make-room` moves healthy resources only once for each node (NODE-86).
+//! Remembers where a resource has failed at or soon after its start, so that `make-room` moves healthy resources only once for each node (NODE-86).
 
 use pengine::careful::MAKE_ROOM;
 use pengine::cib::{ElementRef, parse_bool, write_xml};
@@ -12,12 +12,13 @@ use crate::core::{CallResult, Operation};
 /// After so many seconds of running, a start has worked. A service with damaged data often starts, and dies a moment later.
 const PROVEN_S: i64 = 600;
 
-pub(super) fn note_start(context: &mut Context, operation: &Operation, result: &CallResult) {
+fn makes_room(context: &Context) -> bool {
+    context.document.named_option(&[MAKE_ROOM]).and_then(parse_bool) == Some(true)
+}
+
+pub(super) fn note_early_failure(context: &mut Context, operation: &Operation, result: &CallResult) {
     let may_count = operation.action == "start" || operation.action == "monitor" && operation.interval_ms > 0;
-    if !may_count
-        || !operation.is_failure(result)
-        || context.document.named_option(&[MAKE_ROOM]).and_then(parse_bool) != Some(true)
-    {
+    if !may_count || !operation.is_failure(result) || !makes_room(context) {
         return;
     }
     let history = context.document.history(&operation.node, &operation.resource);
@@ -36,7 +37,7 @@ fn has_run_long(context: &Context, history: ElementRef<'_>) -> bool {
 
 /// Forgets the records of the primitives that have worked somewhere since. Only a decision reads them, so it is enough to do that then.
 pub(super) fn forget_failed_starts_of_proven(context: &mut Context) {
-    if context.document.named_option(&[MAKE_ROOM]).and_then(parse_bool) != Some(true) {
+    if !makes_room(context) {
         return;
     }
     let mut proven = Vec::from_iter(records(context).into_iter().map(|(_, primitive)| primitive));

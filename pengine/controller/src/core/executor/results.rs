@@ -5,7 +5,7 @@ use pengine_control::Happening;
 
 use super::demotions::record_as_starts;
 use super::due_restarts;
-use super::failed_starts::note_start;
+use super::failed_starts::note_early_failure;
 use super::last_primaries::note_promotion;
 use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
@@ -195,7 +195,7 @@ impl Executor {
         if operation.action == "start" && operation.is_failure(&result) {
             doubt_unfencing(context, &operation.node);
         }
-        note_start(context, &operation, &result);
+        note_early_failure(context, &operation, &result);
         note_arrival(context, &operation, &result);
         note_promotion(context, &operation, &result);
         forget_finished_migrations(context, &operation, &result);

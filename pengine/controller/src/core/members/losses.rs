@@ -25,8 +25,7 @@ pub(super) fn records_of_lost(context: &Context) -> Vec<(String, LossRecord)> {
     }
     let unseen = match context.members.continuity {
         Continuity::Broken => return Vec::new(),
-        Continuity::Unbroken => BTreeSet::new(),
-        Continuity::After { was_at_rest: true, .. } => BTreeSet::new(),
+        Continuity::Unbroken | Continuity::After { was_at_rest: true, .. } => BTreeSet::new(),
         Continuity::After { .. } => unsettled_primitives(context),
     };
     let record = |node: String| {
