@@ -4,6 +4,7 @@ use clap::{Args, Parser, ValueEnum};
 use pengine::agent::{nearest, suggestion};
 use pengine::check::node_attribute_doubt;
 use pengine::cib::{ElementRef, KnownOption, is_true};
+use pengine::record::REPORTED_CAPACITY;
 use pengine_control::{AgentRequest, Change, CibChange, Lifetime, NodeChange, Reply, Request, UtilizationOwner};
 use pengine_controller::core::change::{Editor, set_option};
 use pengine_controller::core::section;
@@ -154,6 +155,13 @@ impl Tool for CrmAttribute {
             (None, None) if !self.common.delete && self.common.update.is_none() => return self.common.show_all(session, &target),
             (None, None) => return Err(ToolError::usage("name the attribute with --name")),
         };
+        // A capacity that lasts until the next reboot must not replace the configured one (ATTR-16).
+        let is_transient =
+            matches!(self.section, Some(Section::Status)) || self.common.lifetime.map(Lifetime::from) == Some(Lifetime::Reboot);
+        if self.utilization && is_transient {
+            let name = if self.common.update.is_some() { format!("{REPORTED_CAPACITY}{name}") } else { name };
+            return self.common.run(session, &name, &Target::Attribute(Lifetime::Reboot), self.default);
+        }
         self.common.run(session, &name, &target, self.default)
     }
 

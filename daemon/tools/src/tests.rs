@@ -62,6 +62,15 @@ fn nodes() -> Exchange {
     (agent(AgentRequest::Nodes), Reply::Agent(AgentAnswer::Nodes { nodes, have_quorum: true }))
 }
 
+/// ATTR-16: both tools report a transient capacity in the same way.
+#[test]
+fn a_capacity_until_the_next_reboot_is_no_change_of_the_configuration() {
+    for line in ["crm_attribute --node bob -z -l reboot -n cpu -v 4", "attrd_updater --node bob -z -n cpu -U 4"] {
+        let update = done(set("#utilization-cpu", Some("4"), Some("bob"), Lifetime::Reboot));
+        assert_eq!(talk(line, vec![update], None), ToolOutput::default(), "{line}");
+    }
+}
+
 fn get(name: &str, node: &str, lifetime: Lifetime) -> AgentRequest {
     AgentRequest::GetAttribute { name: name.to_owned(), node: Some(node.to_owned()), lifetime: Some(lifetime) }
 }
