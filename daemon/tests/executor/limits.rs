@@ -103,7 +103,7 @@ async fn so_many_run_at_once_and_the_others_wait() {
         assert_eq!((result.end, result.exit_status), (CallEnd::Exited, 0), "{result:?}");
         waited.push(result.queue_ms);
     }
-    assert!(waited[0] < waited[5], "{waited:?}");
+    assert!(waited.iter().any(|&wait| wait >= 50), "{waited:?}");
     assert!(waited[5] >= 100, "two rounds come before the last: {waited:?}");
 }
 
@@ -189,14 +189,15 @@ async fn an_agent_that_may_not_be_run_has_no_permission() {
 #[test]
 async fn waiting_for_a_place_does_not_count_for_the_timeout() {
     let mut bench = Bench::with(|settings| settings.most_at_once = 1);
-    let resource = agent(&bench, "[ $1 = promote ] || sleep 1000");
-    let hung = [(); 3].map(|()| bench.begin(&resource, "start"));
-    let result = bench.expect(&resource.within(Duration::from_secs(5)), "promote", 0).await;
-    assert!(result.queue_ms > 5000, "{result:?}");
-    for call in hung {
-        bench.cancel(call);
-        bench.end(call).await;
+    let resource = agent(&bench, "sleep 2").within(Duration::from_secs(5));
+    // The calls look for their agent side by side, so any of them may be the last in the queue.
+    let mut longest_wait = 0;
+    for call in [(); 4].map(|()| bench.begin(&resource, "start")) {
+        let result = bench.end(call).await;
+        assert_eq!((result.end, result.exit_status), (CallEnd::Exited, 0), "{result:?}");
+        longest_wait = longest_wait.max(result.queue_ms);
     }
+    assert!(longest_wait > 5000, "no call has waited longer than its timeout, but only {longest_wait} ms");
 }
 
 /// EXEC-14a: a call without a configured timeout gets the time that its agent advises, and the agent and the node learn of it.
