@@ -9,6 +9,7 @@ Rules: EXEC-38.
 
 NEEDS = ["/usr/sbin/crm_mon"]
 SECONDS = 60
+CANNOT_BEAR = {"busy-site": "72 copies of Pacemaker's crm_mon that keep drawing 200 services use up the processor"}
 CONFIG = """
 node 1: n1
 node 2: n2

@@ -3,10 +3,12 @@
 None of it is in the trace, so a drill sees only its own services.
 """
 
+import time
 from dataclasses import replace
 from pathlib import Path
 
 from .drill import Drill
+from .site import SHARED
 
 NAME = "busy-site"
 SERVICES = 200
@@ -14,12 +16,12 @@ SERVICES = 200
 AGENT = """#!/bin/sh
 state=/run/drill/$OCF_RESOURCE_INSTANCE.busy
 case $1 in
-start) echo new >"$state" ;;
-stop) : >"$state" ;;
+start) echo new >"$state"; : >/srv/busy-changes ;;
+stop) : >"$state"; : >/srv/busy-changes ;;
 monitor)
-    [ -s "$state" ] || exit 7
+    [ -s "$state" ] || { : >/srv/busy-changes; exit 7; }
     read -r age <"$state"
-    if [ "$age" = new ]; then echo old >"$state"; exit 0; fi
+    if [ "$age" = new ]; then echo old >"$state"; : >/srv/busy-changes; exit 0; fi
     sleep 5
     case $OCF_RESOURCE_INSTANCE in *0) attrd_updater --name "load-of-$OCF_RESOURCE_INSTANCE" --update $$ || : ;; esac ;;
 *) exec /usr/lib/ocf/resource.d/drill/Trace "$@" ;;
@@ -32,6 +34,12 @@ SERVICE = (
 )
 NOT_ON_REMOTES = "location busy-on-members /^busy[0-9]/ resource-discovery=never rule -inf: #kind ne cluster\n"
 VISITORS = Path(__file__).with_name("visitors.py")
+
+
+def is_at_rest() -> bool:
+    """Whether none of its services has been probed, started or stopped lately."""
+    file = SHARED / "busy-changes"
+    return not file.exists() or time.time() - file.stat().st_mtime > 2
 
 
 def with_services(drill: Drill) -> Drill:

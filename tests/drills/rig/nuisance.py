@@ -55,6 +55,7 @@ class PesteredCluster(Cluster):
         self._began: tuple[float, int] | None = None
         self._daemons: dict[str, tuple[str, float]] = {}  # the command of each, and when it was started
         self._is_busy = False
+        self._is_restarting = False
         self._has_busy_site = busy_site.NAME not in drill.cannot_bear
         if self._has_busy_site:
             self.struck.append(busy_site.NAME)
@@ -99,6 +100,11 @@ class PesteredCluster(Cluster):
         self._online.update(nodes)
         self._began = self._began or (time.monotonic(), self._operations())
 
+    def settle(self) -> None:
+        """The first monitors of a drill's services wait for the probes of the busy site, which the trace doesn't show."""
+        super().settle()
+        self.wait(busy_site.is_at_rest, "the busy site does not come to rest", within=120)
+
     def may_fence(self, *nodes: str) -> None:
         self._before_trouble()
         super().may_fence(*nodes)
@@ -131,7 +137,8 @@ class PesteredCluster(Cluster):
 
     def _serve(self) -> None:
         super()._serve()
-        if self._began and self._due:
+        # Another nuisance could delay the next daemon until its node is fenced.
+        if self._began and self._due and not self._is_restarting:
             seconds, operations = time.monotonic() - self._began[0], self._operations() - self._began[1]
             self._strike(*(name for name, due in self._due.items() if seconds >= due[0] or operations >= due[1]))
 
@@ -157,8 +164,10 @@ class PesteredCluster(Cluster):
         """Kill a daemon and start the next one, without a line that the drill could see."""
         command, _ = self._daemons[node]
         self._machines[node].shell("touch /run/drill/daemon.unseen; kill -KILL $(cat /run/drill/daemon.pid)")
+        self._is_restarting = True
         self.wait_ended(node)
         self.watch(0.5)
+        self._is_restarting = False
         self._daemons[node] = (command, time.monotonic())
         self._machines[node].shell(f"bash /srv/launch.sh daemon {self.dress.put_on(command)} &")
         self.wait(lambda: node in self.online(node), f"{node} does not return after the crash of its daemon")
