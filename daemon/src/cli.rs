@@ -75,7 +75,7 @@ pub struct Cli {
     #[arg(long, value_name = "N", default_value_t = 200)]
     archive: u16,
 
-    /// Serve metrics for Prometheus at /metrics, and health checks at /active/RESOURCE and /primary/RESOURCE, without
+    /// Serve metrics for Prometheus at /metrics, and health checks at /active/RESOURCE, /primary/RESOURCE and /replica/RESOURCE, without
     /// authentication. The default address is 127.0.0.1; 0.0.0.0:PORT and [::]:PORT listen on all addresses
     #[arg(long, value_name = "[ADDRESS:]PORT", value_parser = metrics_address)]
     #[allow(rustdoc::broken_intra_doc_links)]

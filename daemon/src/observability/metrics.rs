@@ -15,7 +15,7 @@ use hyper::service::service_fn;
 use hyper::{Method, Request, Response, StatusCode};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use pengine_control::Reply;
-use pengine_controller::worker::{Service, Unavailable};
+use pengine_controller::worker::{Service, ServiceRole, Unavailable};
 use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep};
@@ -151,10 +151,16 @@ impl Metrics {
 
 /// Any method will do, because HAProxy asks with OPTIONS by default.
 async fn health_check(glances: &Glances, path: &str) -> (StatusCode, String) {
-    let Some((kind @ ("/active" | "/primary"), resource)) = path.rsplit_once('/') else {
-        return (StatusCode::NOT_FOUND, "there are only /metrics, /active/RESOURCE and /primary/RESOURCE\n".to_owned());
+    let (role, resource) = match path.rsplit_once('/') {
+        Some(("/active", resource)) => (ServiceRole::Any, resource),
+        Some(("/primary", resource)) => (ServiceRole::Primary, resource),
+        Some(("/replica", resource)) => (ServiceRole::Replica, resource),
+        _ => {
+            let paths = "there are only /metrics, /active/RESOURCE, /primary/RESOURCE and /replica/RESOURCE\n";
+            return (StatusCode::NOT_FOUND, paths.to_owned());
+        }
     };
-    let service = Service { resource: resource.to_owned(), needs_primary: kind == "/primary" };
+    let service = Service { resource: resource.to_owned(), role };
     loop {
         let service = service.clone();
         match glances.read_node(move |node, now| node.serves(&service, now)).await.unwrap_or(Err(Unavailable::Unsure)) {

@@ -84,7 +84,7 @@ impl Entry {
         let records = || AgentRecords::between(&self.before, &self.after);
         match self.program.as_deref() {
             Some("crm_attribute") => is_of_node || !records().is_empty(),
-            // DRBD's handler and the rewind use the same programs as people do.
+            // DRBD's handler uses the same programs as people do.
             _ => self.changes.len() == 1 && records().has_guard(),
         }
     }

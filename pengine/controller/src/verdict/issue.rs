@@ -133,6 +133,23 @@ pub enum IssueKind {
         resource: String,
         node: String,
     },
+    /// The agent of a primary says that something is wrong, for example that commits wait.
+    ImpairedPrimary {
+        resource: String,
+        node: String,
+    },
+    /// What the agent of an instance wants an administrator to know.
+    AgentNote {
+        resource: String,
+        node: String,
+        text: String,
+    },
+    /// A replica has so much to replay.
+    LaggingReplica {
+        resource: String,
+        node: String,
+        bytes: u64,
+    },
     /// A node was fenced so many times in a row, because the stop of one resource has failed.
     FencingLoop {
         node: String,
@@ -340,6 +357,9 @@ impl Issue {
             | Kind::NoFailover { resource, .. }
             | Kind::NoCandidate { resource, .. }
             | Kind::UnfitReplica { resource, .. }
+            | Kind::ImpairedPrimary { resource, .. }
+            | Kind::AgentNote { resource, .. }
+            | Kind::LaggingReplica { resource, .. }
             | Kind::BannedByFailCount { resource, .. }
             | Kind::MayNeedRepair { resource, .. }
             | Kind::PassedOver { resource, .. }

@@ -8,8 +8,10 @@ use pengine::{Cib, Settings, base_name};
 
 use super::{Aftermath, Issue, IssueKind, Remedy};
 
-/// The end of the node attribute in which a program says what a replica needs. It begins with the id of the primitive.
+/// The ends of the node attributes in which a program says what an instance needs, and what is only worth knowing about it. They begin
+/// with the id of the primitive.
 const REPAIR: &str = "-repair";
+const NOTE: &str = "-note";
 
 /// What a promotable resource lacks of its redundancy. That is only a note while an administrator has chosen it, or a replica may
 /// still catch up.
@@ -27,13 +29,20 @@ pub(super) fn issues(redundancy: &Redundancy, status: &ClusterStatus) -> Vec<Iss
         issues.push(if is_lasting { Issue::problem(what, explain()) } else { Issue::note(what, explain()) });
     }
     for own in status.node_attributes.iter().flatten() {
-        let Some(need) = own.attributes.iter().find(|at| at.name.strip_suffix(REPAIR) == Some(&redundancy.resource)) else {
-            continue;
+        let value = |end| {
+            own.attributes.iter().find(|at| at.name.strip_suffix(end) == Some(&redundancy.resource)).map(|at| at.value.clone())
         };
+        let node = || own.node.clone();
+        issues
+            .extend(value(NOTE).map(|text| Issue::note(IssueKind::AgentNote { resource: resource(), node: node(), text }, None)));
+        let Some(explanation) = value(REPAIR) else { continue };
         unfit.remove(&own.node);
         catching_up.remove(&own.node);
-        let what = IssueKind::UnfitReplica { resource: resource(), node: own.node.clone() };
-        issues.push(Issue { explanation: need.value.clone(), ..Issue::problem(what, None) });
+        let what = match redundancy.nodes.get(&own.node) {
+            Some(Fitness::Primary) => IssueKind::ImpairedPrimary { resource: resource(), node: node() },
+            _ => IssueKind::UnfitReplica { resource: resource(), node: node() },
+        };
+        issues.push(Issue { explanation, ..Issue::problem(what, None) });
     }
     // Without a primary there is nothing to follow, and that is an issue of its own.
     if !redundancy.those(Fitness::Primary).is_empty() {

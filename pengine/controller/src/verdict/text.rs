@@ -221,6 +221,11 @@ impl fmt::Display for IssueKind {
             Self::NoFailover { resource, .. } => format!("{resource} has no node to fail over to"),
             Self::NoCandidate { resource, .. } => format!("no replica of {resource} can take over now"),
             Self::UnfitReplica { resource, node } => format!("the replica of {resource} on {node} can't take over"),
+            Self::ImpairedPrimary { resource, node } => format!("the primary of {resource} on {node} needs attention"),
+            Self::AgentNote { resource, node, text } => format!("{resource} on {node}: {text}"),
+            Self::LaggingReplica { resource, node, bytes } => {
+                format!("the replica of {resource} on {node} is {} MB behind the primary", bytes >> 20)
+            }
             Self::FencingLoop { node, resource, times, is_switched_off } => {
                 let end = if *is_switched_off { ". The cluster has switched it off" } else { "" };
                 format!("{node} is in a fencing loop: it was fenced {times} times in a row, because {resource} fails to stop there{end}")

@@ -27,7 +27,7 @@ use crate::core::{
 
 pub use crate::core::{InstanceChange, StartedInstance};
 pub use host::Host;
-pub use serving::{Service, Unavailable};
+pub use serving::{Service, ServiceRole, Unavailable};
 
 use queue::{Job, Queues};
 use recurring::{ChangedResult, RecurringOperations};

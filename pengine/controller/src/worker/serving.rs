@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use pengine::careful::Policy;
-use pengine::cib::ElementRef;
 use pengine::cib::edit::is_resource;
+use pengine::cib::{ElementRef, parse_integer};
 use pengine::report::document::Role;
 use pengine::{Settings, Snapshot, base_name};
 
@@ -17,7 +17,16 @@ use crate::core::{Document, Now, ReportSource, Work};
 pub struct Service {
     /// A primitive, or a group or clone, which stands for all its primitives.
     pub resource: String,
-    pub needs_primary: bool,
+    pub role: ServiceRole,
+}
+
+/// The role in which clients need a resource.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ServiceRole {
+    Any,
+    Primary,
+    /// Unpromoted, with a positive promotion score. Agents withdraw that from a replica that is out of date.
+    Replica,
 }
 
 /// Why a node must get no clients.
@@ -42,6 +51,10 @@ pub enum Unavailable {
     Inactive,
     #[error("the resource is not promoted on this node")]
     Replica,
+    #[error("the resource is promoted on this node")]
+    Primary,
+    #[error("the replica on this node has no positive promotion score, so it may be out of date")]
+    Outdated,
 }
 
 impl Worker {
@@ -62,7 +75,7 @@ impl Worker {
         if cib.root().attr("have-quorum") != Some("1") && !document.has_quorum_policy(&["ignore"]) {
             return Err(Unavailable::Unsure);
         }
-        self.check_own_work(&primitives, service.needs_primary)?;
+        self.check_own_work(&primitives, service.role)?;
         let (part, settings) = (document.part_with(&primitives, cib), Settings { now: now.epoch_s, ..Settings::default() });
         let status = Snapshot::read_under(part.as_ref().unwrap_or(cib), &settings, Policy::Careful).status();
         if !status.nodes.iter().any(|node| node.name == self.node && node.online && !node.unclean) {
@@ -76,8 +89,19 @@ impl Worker {
                 Some(instance) => instance.role,
                 None => self.role_until_probe(primitive, document).ok_or(Unavailable::Inactive)?,
             };
-            if service.needs_primary && role != Role::Promoted {
-                return Err(Unavailable::Replica);
+            match (service.role, role == Role::Promoted) {
+                (ServiceRole::Primary, false) => return Err(Unavailable::Replica),
+                (ServiceRole::Replica, true) => return Err(Unavailable::Primary),
+                _ => {}
+            }
+        }
+        if service.role == ServiceRole::Replica {
+            let attributes =
+                status.node_attributes.iter().flatten().filter(|own| own.node == self.node).flat_map(|own| &own.attributes);
+            let mut scores =
+                attributes.filter(|at| at.name.strip_prefix("master-").is_some_and(|id| primitives.contains(base_name(id))));
+            if !scores.any(|score| parse_integer(&score.value).is_some_and(|score| score > 0)) {
+                return Err(Unavailable::Outdated);
             }
         }
         Ok(primitives.into_iter().map(str::to_owned).collect())
@@ -108,14 +132,15 @@ impl Worker {
     }
 
     /// The document shows a stop or a failure only later, and takes a start or a promotion for done as soon as it begins.
-    fn check_own_work(&self, primitives: &BTreeSet<&str>, needs_primary: bool) -> Result<(), Unavailable> {
+    fn check_own_work(&self, primitives: &BTreeSet<&str>, role: ServiceRole) -> Result<(), Unavailable> {
         for command in self.open_commands() {
             let Work::Operation(operation) = &command.work else { continue };
             match operation.action.as_str() {
                 _ if !primitives.contains(base_name(&operation.resource)) => {}
                 "stop" | "demote" => return Err(Unavailable::Leaving),
                 "start" | "migrate_from" => return Err(Unavailable::Inactive),
-                "promote" if needs_primary => return Err(Unavailable::Replica),
+                "promote" if role == ServiceRole::Primary => return Err(Unavailable::Replica),
+                "promote" if role == ServiceRole::Replica => return Err(Unavailable::Primary),
                 _ => {}
             }
         }

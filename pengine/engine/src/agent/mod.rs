@@ -40,7 +40,7 @@ pub use model::{Activity, AgentModel, DataLock, Instance, NOT_RUNNING, Reply};
 pub use name::{AgentClass, AgentName, AgentNameError};
 #[doc(hidden)]
 pub use needs::needs_all_nodes_at_start;
-pub(crate) use needs::{Need, has_need};
+pub(crate) use needs::{Need, has_need, known_as};
 pub use parse::MetadataError;
 pub use secret::{HIDDEN_VALUE, MaskedValue, STORED_SECRET, SecretNames, SecretValues, SourceText};
 #[doc(hidden)]

@@ -27,6 +27,8 @@ pub(crate) enum Need {
     RepairAfterSwitchover,
     /// It elects a primary among the nodes that are there, so a cold start has to wait for all of them.
     AllNodesAtStart,
+    /// Its instances elect the primary by a majority, so a promotion score by hand has no effect.
+    Majority,
     /// The device cuts a node off its storage, so it needs `provides=unfencing`.
     Unfencing,
     /// The device can't make sure that a node is off, so another one has to follow it.
@@ -52,13 +54,17 @@ pub(crate) enum Need {
 }
 
 use Need::{
-    Address, AllNodesAtStart, AnotherDevice, Cloned, DrbdDevices, Fencing, Freeze, Listener, LockManager, LogicalUnit, Mount,
-    NoMonitor, Notifications, Promotable, RepairAfterSwitchover, RoleMonitors, RoutesClients, Service, Storage, Target,
+    Address, AllNodesAtStart, AnotherDevice, Cloned, DrbdDevices, Fencing, Freeze, Listener, LockManager, LogicalUnit, Majority,
+    Mount, NoMonitor, Notifications, Promotable, RepairAfterSwitchover, RoleMonitors, RoutesClients, Service, Storage, Target,
     Unfencing, Volume, WatchesNetwork,
 };
 
+/// Our agent has the same type as the plain service.
+const OWN_POSTGRESQL: &str = "pengine:postgresql";
+
 /// The agents by their types.
 const AGENTS: &[(&str, &[Need])] = &[
+    (OWN_POSTGRESQL, &[Promotable, Notifications, RoleMonitors, Majority, Service]),
     ("Filesystem", &[Storage, Mount]),
     ("LVM", &[Storage, Volume]),
     ("LVM-activate", &[Storage, Volume]),
@@ -140,6 +146,11 @@ const AGENTS: &[(&str, &[Need])] = &[
     ("fence_heuristics_ping", &[AnotherDevice]),
     ("fence_heuristics_resource", &[AnotherDevice]),
 ];
+
+/// The name by which [`has_need`] knows an agent. That is its type, unless another agent has the same.
+pub(crate) fn known_as<'a>(provider: Option<&str>, agent: &'a str) -> &'a str {
+    if (provider, agent) == (Some("pengine"), "postgresql") { OWN_POSTGRESQL } else { agent }
+}
 
 /// Whether the agent with this type has a need.
 pub(crate) fn has_need(agent: &str, need: Need) -> bool {

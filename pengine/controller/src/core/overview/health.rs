@@ -58,6 +58,7 @@ impl Overview<'_> {
             unheeded_options(self.context.document.cib()).map(unheeded).chain(is_unfenced.then_some(IssueKind::FencingDisabled));
         let notes = notes.chain(self.is_probing().then_some(IssueKind::Probing));
         verdict.extend(notes.map(|what| Issue::note(what, None)).chain(self.recent_fencing()));
+        verdict.extend(self.lagging_replicas(&reading.redundancy));
         (verdict, reading)
     }
 

@@ -22,6 +22,7 @@ impl Overview<'_> {
             .chain(families)
             .chain(settings(read))
             .chain([candidates(&reading.redundancy)])
+            .chain(self.replication_metrics(&reading.redundancy))
             .chain(named_problems(&verdict));
         families.chain([fail_counts(read), problems(&verdict)]).map(|family| family.to_string()).collect()
     }

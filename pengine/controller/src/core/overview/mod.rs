@@ -5,6 +5,7 @@ mod labelled_metrics;
 pub(super) mod metric_family;
 pub(super) mod metrics;
 mod rediscovery;
+mod replication;
 mod status;
 pub(super) mod survey;
 pub(super) mod troubles;

@@ -38,7 +38,10 @@ pub enum Course {
 fn course(issue: &Issue) -> Option<Course> {
     match &issue.what {
         _ if issue.is_critical() => Some(Course::Lasting),
-        IssueKind::NoCandidate { .. } | IssueKind::UnfitReplica { .. } | IssueKind::FencingLoop { .. }
+        IssueKind::NoCandidate { .. }
+        | IssueKind::UnfitReplica { .. }
+        | IssueKind::ImpairedPrimary { .. }
+        | IssueKind::FencingLoop { .. }
             if issue.level == Level::Problem =>
         {
             Some(Course::Lasting)

@@ -14,7 +14,9 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
     for (leaf, resource) in cluster.resources.iter().filter(|(_, at)| at.is_primitive() && !at.removed) {
         let (Some(agent), Some(element)) = (resource.meta("type"), collector.element(&resource.xml_id)) else { continue };
         if seen.insert(&resource.xml_id) {
-            for (code, lack) in lacks(cluster, leaf, |need| has_need(agent, need)) {
+            for (code, lack) in
+                lacks(cluster, leaf, |need| has_need(crate::agent::known_as(resource.meta("provider"), agent), need))
+            {
                 collector.warn(code, element, "type", format!("the agent {agent} {lack}"));
             }
             let pairs =

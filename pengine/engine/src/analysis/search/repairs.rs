@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::candidate::{Candidate, Kind, pairs, set_value};
 use super::ties::{Ties, failures};
 use super::{Aim, Events};
-use crate::agent::needs_all_nodes_at_start;
+use crate::agent::{Need, has_need, known_as, needs_all_nodes_at_start};
 use crate::analysis::audit::service_of;
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
 use crate::analysis::wanted::{ban_before_failure, condition_of_cleanup};
@@ -123,8 +123,9 @@ fn may_be_given_score(ties: &Ties<'_>, primitive: &str) -> bool {
     let is_unknown =
         instances.any(|instance| instance.blocked || instance.active_on.iter().any(|&node| ties.cluster[node].unclean));
     // PAF keeps its scores in the configuration. A transient one would hide them, even after its replica has fallen behind.
-    let agent = ties.resource(primitive).and_then(|at| ConfiguredResource::of(at).agent());
-    if agent.is_some_and(needs_all_nodes_at_start) {
+    let resource = ties.resource(primitive).map(ConfiguredResource::of);
+    let agent = resource.and_then(|resource| Some(known_as(resource.agent_element().attr("provider"), resource.agent()?)));
+    if agent.is_some_and(|agent| needs_all_nodes_at_start(agent) || has_need(agent, Need::Majority)) {
         return false;
     }
     // An agent that insists on repairs knows where the data is current, and has a way to bring that instance back.
