@@ -79,7 +79,10 @@ start_part_of_drills() {
   start_drills check "${names[@]}" --nuisance 1 --one-in 8
 }
 
-step_drills() { start_part_of_drills sample; }
+step_drills() {
+  start_part_of_drills sample
+  ! $can_drill || start_drills storm/storm 40000,40001
+}
 
 step_other_drills() { start_part_of_drills others; }
 

@@ -47,7 +47,7 @@ step_scripts() {
   if command -v shellcheck >/dev/null; then
     shellcheck --external-sources --check-sourced .ci/run benches/{against,compare} tests/soak tests/drills/agents/* tests/drills/{build-released,unpack-remoted} tests/drills/rig/launch.sh \
       tests/machines/{build-released,fence_note,fence_power,machines,mirror} tests/vms/guest/{prepare,wake,programs/{fence_vms,log-in,plug-in,recorder,serve-iscsi}} \
-      console/vendor/rebuild.sh packaging/{programs,stage,monitoring/pengine-alert,postgresql/{prepare,recover,rejoin},{rpm,debian,static}/{build,test},rpm/mocks/systemctl} \
+      console/vendor/rebuild.sh packaging/{programs,stage,monitoring/pengine-alert,{rpm,debian,static}/{build,test},rpm/mocks/systemctl} \
       pengine/cli/src/cluster/{setup,report/collect,roll/command,handover/gate,handover/wait}.sh daemon/agents/{resource.d/pengine/Dlm,fence/*}
   else
     skip "shellcheck is not installed"

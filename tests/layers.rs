@@ -12,6 +12,7 @@ const CRATES: &[&str] = &[
     "pengine/control",
     "pengine/controller",
     "pengine/host",
+    "pengine/postgresql",
     "pengine/cli",
     "daemon/tools",
     "daemon",

@@ -139,6 +139,7 @@ fn descriptions_of_tests() -> Vec<String> {
 fn each_rule_of_the_daemon_has_a_test() {
     let (chapters, descriptions) = (chapters(), descriptions_of_tests());
     let named: BTreeSet<&str> = descriptions.iter().flat_map(|text| words(text)).collect();
-    let of_daemon = rules(&chapters).into_iter().filter(|rule| matches!(prefix(rule), Some("NODE" | "STON" | "EXEC" | "ATTR")));
+    let of_daemon =
+        rules(&chapters).into_iter().filter(|rule| matches!(prefix(rule), Some("NODE" | "STON" | "EXEC" | "ATTR" | "PG")));
     assert_eq!(of_daemon.filter(|rule| !named.contains(rule)).collect::<Vec<_>>(), [""; 0]);
 }

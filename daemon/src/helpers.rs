@@ -1,7 +1,8 @@
-//! The processes that run the daemon's program beside the daemon: its helpers, and the tools of agents.
+//! The processes that run the daemon's program beside the daemon: its helpers, the tools of agents, and the agent for PostgreSQL.
 
 use std::ffi::OsString;
 use std::io;
+use std::path::Path;
 use std::process::ExitCode;
 
 use tokio::signal::unix::{SignalKind, signal};
@@ -12,6 +13,10 @@ use crate::server::FAREWELL_ARGUMENT;
 /// Acts as a helper or as a tool, if the command line asks for that.
 pub(crate) fn run(words: &[OsString]) -> Option<ExitCode> {
     let helper: fn() -> io::Result<()> = match words {
+        [program, arguments @ ..] if Path::new(program).ends_with(pengine_postgresql::NAME) => {
+            survive_hangups();
+            return Some(pengine_postgresql::run(arguments));
+        }
         [_, word] if word == RUNNER_ARGUMENT => run_agents,
         [_, word] if word == READER_ARGUMENT => read_service_files,
         [_, word] if word == FAREWELL_ARGUMENT => pengine_host::ipc::say_farewell,

@@ -426,8 +426,12 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
 }
 
 fn executor_settings(options: &Options) -> Result<ExecutorSettings, StartError> {
-    let settings = ExecutorSettings::prepare(&options.state, &options.server.path, &options.agent_roots);
+    let settings = ExecutorSettings::prepare(&options.state, &options.server.path, &options.agent_roots)
+        .and_then(ExecutorSettings::with_compiled_agents);
     let mut settings = settings.map_err(StartError::io("can't offer tools and our own agents"))?;
+    if let Err(error) = pengine_postgresql::setup::remind_of_adoption(options.server.path.clone()) {
+        warn!("can't tell whether this node's PostgreSQL still has to adopt our agent: {error}");
+    }
     settings.debug = options.log.verbosity > 0;
     settings.most_at_once = options.most_agents.unwrap_or(settings.most_at_once);
     Ok(settings)

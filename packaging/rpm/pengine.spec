@@ -235,7 +235,6 @@ fi
 /usr/sbin/pengine_dlm_fence
 /usr/lib/systemd/system/pengined.service
 /usr/lib/systemd/system/pengined-units.target
-/usr/lib/systemd/system/pengine-postgresql-*.service
 /usr/lib/systemd/system/libpod-.scope.d
 /usr/lib/systemd/system/pacemaker.service.d
 /usr/lib/systemd/system/pengine-audit.service.d

@@ -120,18 +120,17 @@ fn the_property_of_an_agent_is_not_undone() {
 
 #[test]
 fn a_load_neither_lifts_nor_brings_back_a_ban_that_guards_data() {
-    for id in ["drbd-fence-by-handler-r0-dbs", "pengine-rejoin-db-a"] {
-        let cluster = after_failover();
-        cluster.text(&format!("configure location {id} dbs -inf: a"));
-        fs::write(path(&cluster, "banned.crm"), cluster.text("configure save -")).unwrap();
-        for (command, file) in [("configure load replace", "backup.crm"), ("cib replace --force", "backup.xml")] {
-            cluster.text(&format!("{command} {}", path(&cluster, file)));
-            assert!(cluster.text("configure show").contains(id), "{command}");
-        }
-        cluster.text(&format!("configure delete {id}"));
-        cluster.text(&format!("configure load replace {}", path(&cluster, "banned.crm")));
-        assert!(!cluster.text("configure show").contains(id));
+    let id = "drbd-fence-by-handler-r0-dbs";
+    let cluster = after_failover();
+    cluster.text(&format!("configure location {id} dbs -inf: a"));
+    fs::write(path(&cluster, "banned.crm"), cluster.text("configure save -")).unwrap();
+    for (command, file) in [("configure load replace", "backup.crm"), ("cib replace --force", "backup.xml")] {
+        cluster.text(&format!("{command} {}", path(&cluster, file)));
+        assert!(cluster.text("configure show").contains(id), "{command}");
     }
+    cluster.text(&format!("configure delete {id}"));
+    cluster.text(&format!("configure load replace {}", path(&cluster, "banned.crm")));
+    assert!(!cluster.text("configure show").contains(id));
 }
 
 #[test]
@@ -145,7 +144,6 @@ fn a_ban_that_guards_data_follows_a_renamed_resource() {
     for command in ["configure load replace", "configure load push", "configure apply --yes"] {
         let cluster = Cluster::of(&file("dbs", "db", "r0"));
         cluster.text("configure location drbd-fence-by-handler-r0-dbs dbs role=Promoted -inf: a");
-        cluster.text("configure location pengine-rejoin-db-a dbs -inf: a");
         let load = |text: String| {
             fs::write(path(&cluster, "renamed.crm"), text).unwrap();
             cluster.text(&format!("{command} {} --force", path(&cluster, "renamed.crm")));
@@ -154,8 +152,7 @@ fn a_ban_that_guards_data_follows_a_renamed_resource() {
         for (clone, primitive) in [("mirrors", "db"), ("disks", "disk")] {
             let shown = load(file(clone, primitive, "r0"));
             assert!(shown.contains(&format!("drbd-fence-by-handler-r0-{clone} {clone} ")), "{command}: {shown}");
-            assert!(shown.contains(&format!("pengine-rejoin-db-a {clone} ")), "{command}: {shown}");
-            assert_eq!(shown.matches("location ").count(), 2, "{command}: {shown}");
+            assert_eq!(shown.matches("location ").count(), 1, "{command}: {shown}");
         }
         assert!(!load(file("others", "other", "r1")).contains("location "), "{command}");
     }

@@ -75,14 +75,14 @@ fn an_address_that_does_not_follow_the_primary() {
     let findings = ["may be on a replica", "order-without-colocation"];
     for role in ["", ":Unpromoted"] {
         let with_role = |text: &str| if has_address_of_primary(text) { text.replace(":Promoted", role) } else { text.to_owned() };
-        assert_eq!(plant(with_role, &findings), "paf pgsql primary-on-one-node");
+        assert_eq!(plant(with_role, &findings), "pgsql postgresql primary-on-one-node");
     }
     let without_constraints = |text: &str| {
         let is_dropped =
             |line: &&str| has_address_of_primary(text) && (line.starts_with("colocation") || line.starts_with("order"));
         text.split_inclusive('\n').filter(|line| !is_dropped(line)).collect()
     };
-    assert_eq!(plant(without_constraints, &findings), "paf pgsql primary-on-one-node");
+    assert_eq!(plant(without_constraints, &findings), "pgsql postgresql primary-on-one-node");
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn one_address_twice() {
         let address = text.split_whitespace().rfind(|word| word.starts_with("ip="));
         address.map_or_else(|| text.to_owned(), |address| format!("{text}primitive second IPaddr2 params {address}\n"))
     };
-    assert_eq!(plant(repeat, &["has the address"]), "booth galera haproxy nfs paf pgsql primary-on-one-node web");
+    assert_eq!(plant(repeat, &["has the address"]), "booth galera haproxy nfs pgsql postgresql primary-on-one-node web");
 }
 
 #[test]

@@ -15,20 +15,19 @@ CLIENT = """while sleep 0.5; do
     {psql} -v ON_ERROR_STOP=1 >>/shared/acknowledged
 done"""
 TABLE = "create role shop login password 'shop'; create table public.rows (id uuid); grant all on rows to shop"
-SCORE = "/var/lib/pengine/tools/crm_attribute --name master-db --lifetime forever --query --quiet --default 0"
-PASSWORD = r"""<<<"it's a:\secret" """
+SCORE = "/var/lib/pengine/tools/crm_attribute --name master-db --lifetime reboot --query --quiet --default 0"
+REPLICATION = "ipproto tcp dport 5432 blackhole"
 ALL_ONLINE = "pengine crm_mon -1 | grep 'Online: . alice bob carol'"
 
 
-def boot(site: Site, preparation: str = "true") -> None:
-    site.boot(*ALL)
+def boot(site: Site, preparation: str = "true", packages: str = "new") -> None:
+    site.boot(*ALL, packages=packages)
     site.boot("client", packages=None)
     for name in ALL:
         site.run(name, preparation)
 
 
-def follow_the_guide(site: Site, fence_agent: str, options: str = "", preparation: str = "true") -> None:
-    boot(site, preparation)
+def make_cluster(site: Site, fence_agent: str, options: str = "") -> None:
     nodes = " ".join(f"{name}=192.0.2.{number}" for number, name in enumerate(ALL, 1))
     site.run("alice", f"pengine cluster init --name web {nodes}")
     site.run("alice", "pengine cluster propagate")
@@ -39,17 +38,14 @@ def follow_the_guide(site: Site, fence_agent: str, options: str = "", preparatio
     site.wait_for("alice", ALL_ONLINE)
     site.run("alice", f"pengine configure primitive power stonith:{fence_agent} pcmk_host_list=alice,bob,carol")
 
-    install, first, copy, load = guide_blocks("database", "Prepare PostgreSQL")
-    quorum, _ = guide_blocks("database", "Prepare for a power cut")
-    count = (3 * install + first + 2 * copy + load + quorum).count("\n")
-    site.expect(count <= 20, f"the guide takes {count} commands")
-    for name, command in zip(ALL, [first, copy, copy], strict=True):
-        site.run(name, f"{command.strip()} {PASSWORD}")
-    site.run("alice", load)
+
+def follow_the_guide(site: Site, fence_agent: str, options: str = "", preparation: str = "true") -> None:
+    boot(site, preparation)
+    make_cluster(site, fence_agent, options)
+    _install, create = guide_blocks("database", "Create the database")
+    site.run("bob", create)
     wait_for_redundancy(site)
-    found = site.attempt("alice", "pengine cluster doctor").stdout
-    site.expect("wait_for_all" in found, f"the doctor doesn't miss wait_for_all: {found}")
-    site.run("alice", f"{quorum}pengine cluster doctor")
+    site.run("alice", "pengine cluster doctor")
     start_client(site, "alice")
 
 
@@ -62,10 +58,6 @@ def start_client(site: Site, leader: str, psql: str = PSQL) -> None:
 def resume_client(site: Site) -> None:
     site.run("client", "touch /shared/acknowledged; systemd-run --property IgnoreSIGPIPE=no bash /shared/client")
     wait_for_writes(site, "at first")
-
-
-def score(site: Site, name: str, asked: str) -> int:
-    return int(site.run(asked, f"{SCORE} --node {name}"))
 
 
 def primary(site: Site) -> str:
@@ -88,6 +80,10 @@ def wait_for_redundancy(site: Site) -> None:
     site.wait_for(leader, "pengine status | grep ^Idle")
 
 
+def block_replication(site: Site, name: str, is_blocked: bool = True) -> None:
+    site.run(name, f"ip rule {'add' if is_blocked else 'delete'} {REPLICATION}")
+
+
 def acknowledged(site: Site) -> list[str]:
     return (site.shared / "acknowledged").read_text().split("\n")[:-1]
 
@@ -107,11 +103,10 @@ def expect_all_rows(site: Site, when: str, psql: str = PSQL) -> None:
 
 
 def hold_back_a_replica(site: Site) -> tuple[str, str]:
-    """Return the replica that lags, and the current one. The one that lags has the better score."""
+    """Return the replica that lags, and the current one. The one that lags is the cluster's first choice."""
     wait_for_redundancy(site)
-    leader = primary(site)
-    current, lagging = sorted(set(ALL) - {leader}, key=lambda name: score(site, name, leader))
-    site.run(lagging, f"ip route add unreachable {ADDRESS}")
+    lagging, current = sorted(set(ALL) - {primary(site)})
+    block_replication(site, lagging)
     wait_for_writes(site, "while a replica lags")
     return lagging, current
 
@@ -120,9 +115,3 @@ def at_once(site: Site, verb: str, *names: str) -> None:
     print(f"{verb}: {', '.join(names)}", flush=True)
     with ThreadPoolExecutor() as pool:
         list(pool.map(lambda name: site.machines(verb, name), names))
-
-
-def copy_by_hand(site: Site, name: str) -> None:
-    commands = guide_blocks("database", "If a replica doesn't rejoin")[0].replace("alice", name)
-    site.run(name, f"{{ {commands} }} {PASSWORD}")
-    wait_for_redundancy(site)

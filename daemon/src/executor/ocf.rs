@@ -39,7 +39,7 @@ pub(super) async fn run(
 /// The program that runs an action of an agent for a call.
 pub(super) fn program(settings: &ExecutorSettings, call: &AgentCall, action: &str, file: &AgentFile) -> Program {
     // Most systems run no programs from the run directory.
-    let (path, arguments) = match file.path.to_str().filter(|_| settings.is_own_agent(&file.path)) {
+    let (path, arguments) = match file.path.to_str().filter(|_| settings.is_own_script(&file.path)) {
         Some(script) => (SHELL.into(), vec![script.to_owned(), action.to_owned()]),
         None => (file.path.clone(), vec![action.to_owned()]),
     };

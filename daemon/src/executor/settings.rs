@@ -106,9 +106,17 @@ impl ExecutorSettings {
         })
     }
 
-    /// Whether a file is the copy of one of our own agents.
-    pub(super) fn is_own_agent(&self, file: &Path) -> bool {
-        self.own_agents.as_ref().is_some_and(|(_, copy)| file.starts_with(copy))
+    /// Adds the agents that are part of this program, which must be `pengined`.
+    pub(crate) fn with_compiled_agents(self) -> io::Result<Self> {
+        for root in self.own_agents.iter().flat_map(|(original, copy)| [original, copy]) {
+            super::own_agents::link_postgresql_agent(root, &std::env::current_exe()?)?;
+        }
+        Ok(self)
+    }
+
+    /// Whether a file is the copy of one of our own scripts.
+    pub(super) fn is_own_script(&self, file: &Path) -> bool {
+        self.own_agents.as_ref().is_some_and(|(_, copy)| file.starts_with(copy)) && !file.ends_with(pengine_postgresql::NAME)
     }
 
     /// The `PATH` of agents.

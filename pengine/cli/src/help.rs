@@ -12,7 +12,7 @@ const MAIN: &[Group] = &[
     ("Daily work", &["status", "resource", "node", "explain", "history", "events", "console"]),
     ("Configuration", &["configure", "property", "ticket", "agent", "cib"]),
     ("Checks and simulations", &["check", "audit", "test", "simulate", "report"]),
-    ("Setup and migration", &["cluster", "convert", "shell", "crm_mon"]),
+    ("Setup and migration", &["cluster", "postgresql", "convert", "shell", "crm_mon"]),
     ("Help", &["completions", "manual"]),
 ];
 

@@ -116,6 +116,7 @@ enum Command {
     #[command(name = "crm_mon")]
     CrmMon(Box<CrmMon>),
     Cluster(cluster::ClusterArgs),
+    Postgresql(cluster::postgresql::PostgresqlArgs),
 }
 
 /// Runs the program with these command-line arguments.
@@ -185,6 +186,7 @@ fn execute(arguments: &[OsString], then: Then) -> u8 {
         Command::Explain(args) => explain::run(&args, &cli.socket),
         Command::Audit(args) => audit::run(&args, &cli.socket),
         Command::Cluster(args) => args.run(&cli.socket),
+        Command::Postgresql(args) => args.run(&cli.socket).map(|()| 0),
         Command::Check(args) => check::run(&args, &cli.socket),
         Command::Test(args) => test::run(&args),
         Command::History(args) => history::run(&args, &cli.socket),

@@ -101,7 +101,7 @@ class PesteredCluster(Cluster):
         self._began = self._began or (time.monotonic(), self._operations())
 
     def settle(self) -> None:
-        """The first monitors of a drill's services wait for the probes of the busy site, which the trace doesn't show."""
+        """A drill's first monitors wait for the probes of the busy site, which the trace doesn't show."""
         super().settle()
         self.wait(busy_site.is_at_rest, "the busy site does not come to rest", within=120)
 

@@ -3,9 +3,10 @@
 from itertools import permutations
 
 from database import (
-    ADDRESS,
     ALL,
+    LOCAL,
     at_once,
+    block_replication,
     expect_all_rows,
     follow_the_guide,
     hold_back_a_replica,
@@ -38,14 +39,15 @@ def after_failover(site):
 
 def during_rewind(site):
     former = primary(site)
-    site.run(former, "touch /var/lib/postgresql/hang")
+    site.run(former, "touch /var/lib/postgresql/hang; ip rule add ipproto tcp sport 5432 blackhole")
+    site.run(former, f"{LOCAL} -c \"select pg_logical_emit_message(false, 'tail', repeat('x', 100000))\"; sleep 1")
     at_once(site, "kill", former)
     successor = primary(site)
     at_once(site, "up", former)
     site.wait_for(former, "pgrep --full --exact 'sleep 1000'")
     wait_for_writes(site, "during a rewind")
     (replica,) = set(ALL) - {former, successor}
-    site.run(replica, f"ip route add unreachable {ADDRESS}")
+    block_replication(site, replica)
     return [former, replica, successor]
 
 
@@ -56,11 +58,9 @@ def steps(site):
     for order in permutations(range(3)):
         for situation in [while_lagging, after_failover, during_rewind]:
             roles = situation(site)
-            fenced = site.fenced()
             at_once(site, "kill", *ALL)
             for role in order:
                 at_once(site, "up", roles[role])
                 site.wait_for(roles[role], f"pengine crm_mon -1 | grep 'Online: .*{roles[role]}'")
             wait_for_redundancy(site)
             expect_all_rows(site, f"after {situation.__name__} and the order {order}")
-            site.expect(site.fenced() == fenced, f"fenced: {site.fenced()}, and before: {fenced}")

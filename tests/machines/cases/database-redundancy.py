@@ -1,20 +1,16 @@
-"""Lost redundancy is a problem, a roll never takes the last replica, and a fencing loop ends."""
+"""Lost redundancy is a problem, and a roll never takes the last replica."""
 
-from database import ALL_ONLINE, at_once, copy_by_hand, expect_all_rows, follow_the_guide, wait_for_redundancy
+from database import at_once, expect_all_rows, follow_the_guide, wait_for_redundancy
 
 EMPTY = """cd /var/lib/postgresql/17; rm -r main
 runuser -u postgres -- sh -c '/usr/lib/postgresql/17/bin/initdb main && touch main/standby.signal'"""
-# Like a real machine, it is back only after the failover.
-SLOW_BOOT = """install -D -m 644 /dev/stdin /etc/systemd/system/corosync.service.d/slow.conf <<END
-[Service]
-ExecStartPre=sh -c 'until pg_isready --host 192.0.2.100; do sleep 1; done'
-END"""
+
 METRICS = "curl --silent 192.0.2.{1,2,3}:9664/metrics"
 
 
 def empty_replica(site):
-    site.run("bob", f"pengine resource ban dbs bob --wait; {EMPTY}; pengine resource clear dbs --wait")
-    site.wait_for("alice", "pengine status | grep 'another database than the primary'")
+    site.run("bob", f"pengine resource ban db bob --wait; {EMPTY}; pengine resource clear db --wait")
+    site.wait_for("alice", "pengine status | grep 'another database'")
     site.wait_for("alice", f"{METRICS} | grep 'candidates.*db.* 1$'")
     site.run("alice", f"{METRICS} | grep 'redundancy_lost.*db.* 1$'; pengine status --nagios | grep WARNING")
     site.wait_for("alice", "pengine audit --live | head -3 | grep 'take over on bob'")
@@ -22,7 +18,8 @@ def empty_replica(site):
     for words, reason in [("", "can't take over"), ("--force", "no working replica while carol is away")]:
         said = site.attempt("alice", f"pengine cluster roll {words} --node carol -- true")
         site.expect(said.returncode == 1 and reason in said.stdout, said.stdout)
-    copy_by_hand(site, "bob")
+    site.run("alice", "pengine postgresql copy db bob")
+    wait_for_redundancy(site)
 
 
 def loss_during_roll(site):
@@ -42,26 +39,8 @@ def loss_during_roll(site):
     wait_for_redundancy(site)
 
 
-def fencing_loop(site):
-    """Without the recovery at boot, the agent can't stop a crashed primary."""
-    site.run("bob", "systemctl disable pengine-postgresql-recover pengine-postgresql-rejoin")
-    site.run("bob", SLOW_BOOT)
-    at_once(site, "kill", "bob")
-    site.wait_for("carol", "pengine status | grep 'fencing loop.*3 times.*switched it off'", within=240)
-    site.wait_for("carol", f"{METRICS} | grep 'fencing_loop.*bob.* 1$'")
-    advice = " ".join(site.run("carol", "pengine status").split())
-    site.expect(site.attempt("bob", "true").returncode, "the node is on")
-    site.run("carol", advice.split("try: run '")[1].split("'")[0])
-    at_once(site, "up", "bob")
-    site.wait_for("carol", ALL_ONLINE)
-    site.wait_for("carol", "pengine status | grep ^Idle")
-    expect_all_rows(site, "after a fencing loop")
-    # The first fencing was for the power loss.
-    site.expect(site.fenced() == ["alice"] + 4 * ["bob"], f"fenced: {site.fenced()}")
-
-
 def steps(site):
     follow_the_guide(site, "fence_power", "--metrics=0.0.0.0:9664")
     with site.power_switch():
-        for step in [empty_replica, loss_during_roll, fencing_loop]:
+        for step in [empty_replica, loss_during_roll]:
             step(site)

@@ -1,16 +1,8 @@
-"""A primary that loses power rejoins without a command, ten times in a row. Without the proof, it stays as it is."""
+"""A primary that loses power rejoins without a command, ten times in a row."""
 
 import time
 
-from database import (
-    ADDRESS,
-    at_once,
-    expect_all_rows,
-    follow_the_guide,
-    hold_back_a_replica,
-    primary,
-    wait_for_redundancy,
-)
+from database import at_once, expect_all_rows, follow_the_guide, primary, wait_for_redundancy
 
 PROCESS = "head -1 /var/lib/postgresql/17/main/postmaster.pid"
 
@@ -26,18 +18,7 @@ def power_loss(site):
     site.expect(site.fenced() == [*fenced, former], f"fenced: {site.fenced()}")
     site.expect(site.run(successor, PROCESS) == process, "the former primary has disturbed its successor")
     site.run(former, "! journalctl --boot --unit pengined | grep 'db_promote_0.*failed'")
-    site.run(former, "! journalctl --boot --unit pengine-postgresql-rejoin | grep 'full copy'")
-
-
-def no_proof(site):
-    former = primary(site)
-    lagging, current = hold_back_a_replica(site)
-    at_once(site, "kill", former)
-    site.wait_for(current, "pengine status | tr -s ' \\n' ' ' | grep 'follow the primary either'")
-    site.run(former, "pengine status; ! journalctl --boot --unit pengine-postgresql-rejoin | grep rewound")
-    site.run(lagging, f"ip route delete unreachable {ADDRESS}")
-    wait_for_redundancy(site)
-    expect_all_rows(site, "after the other replica has returned")
+    site.run(former, "test ! -e /var/lib/postgresql/17/main.pengine-old")
 
 
 def crash(site):
@@ -54,5 +35,4 @@ def steps(site):
     with site.power_switch():
         for _ in range(10):
             power_loss(site)
-        no_proof(site)
         crash(site)

@@ -1,7 +1,7 @@
 """With root's login forbidden, a database is patched, stopped and restored onto blank machines, and loses no row."""
 
 from common import OPERATOR, guide_blocks
-from database import ADDRESS, ALL, boot, expect_all_rows, follow_the_guide, primary, resume_client, wait_for_redundancy
+from database import ALL, boot, expect_all_rows, follow_the_guide, resume_client, wait_for_redundancy
 
 DATA = "/var/lib/postgresql /etc/postgresql"
 
@@ -12,7 +12,6 @@ def steps(site):
     site.run("alice", f"{backup}cp /root/cluster.tar.bz2 /shared")
     site.run("alice", "pengine cluster roll -- sh -c 'dpkg --install /shared/new/pengined_*'")
     expect_all_rows(site, "after a roll")
-    last = primary(site)
     site.run("alice", "pengine cluster stop")
     for name in ALL:
         site.run(name, f"tar --create --absolute-names --file /shared/{name}.tar {DATA}")
@@ -22,11 +21,7 @@ def steps(site):
     for name in ALL:
         site.run(name, f"rm -r {DATA}; tar --extract --absolute-names --file /shared/{name}.tar")
     site.attempt("bob", f"cp /shared/cluster.tar.bz2 /root; {restore}")
-    site.wait_for("bob", "pengine crm_mon -1 | grep 'Unpromoted: . alice bob carol'")
-    site.run("bob", f"pengine node attribute set {last} master-db=1")
     wait_for_redundancy(site)
-    for name in ALL:
-        site.run(name, f"/usr/share/pengine/postgresql/prepare {ADDRESS}/24")
     resume_client(site)
     expect_all_rows(site, "after the restore")
     site.expect(not site.fenced(), f"fenced: {site.fenced()}")

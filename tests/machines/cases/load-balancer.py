@@ -46,11 +46,11 @@ def steps(site):
     follows(site, "alice", "at first")
     first = len(states(site))
     codes = site.run(
-        "client", "curl -s -w '%{stderr}%{http_code} ' 192.0.2.2:9664/active/{db,dbs,db-address,x} >/dev/null"
+        "client", "curl -s -w '%{stderr}%{http_code} ' 192.0.2.2:9664/active/{db,db-clone,db-address,x} >/dev/null"
     )
     site.expect(codes == "200 200 503 503", codes)
 
-    site.run("alice", "pengine resource move dbs bob --promoted --wait; pengine resource clear dbs")
+    site.run("alice", "pengine resource move db bob --promoted --wait; pengine resource clear db")
     follows(site, "bob", "after a switchover")
     wait_for_redundancy(site)
     # With this policy, the database stays promoted on the node that is cut off.

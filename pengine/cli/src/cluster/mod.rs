@@ -9,6 +9,7 @@ mod handover;
 mod hold;
 mod machine;
 mod patience;
+pub(super) mod postgresql;
 mod remote_key;
 mod remote_nodes;
 pub(super) mod report;
@@ -83,12 +84,8 @@ pub(super) struct ClusterArgs {
     /// Only show what would be done; other nodes are read, but nothing is changed
     #[arg(long, global = true)]
     dry_run: bool,
-    /// The folder of corosync's configuration, on all nodes
-    #[arg(long, global = true, value_name = "DIR", default_value = DIRECTORY, value_parser = absolute_path)]
-    directory: PathBuf,
-    /// This machine's name in the cluster [default: the node with its host name or its address]
-    #[arg(long, global = true, value_name = "NAME")]
-    here: Option<String>,
+    #[command(flatten)]
+    machines: Machines,
 }
 
 #[derive(Debug, Subcommand)]
@@ -156,88 +153,18 @@ enum ClusterCommand {
     Report(ReportArgs),
 }
 
-impl ClusterArgs {
-    /// Runs the command. Returns the exit status.
-    pub(super) fn run(&self, socket: &SocketArg) -> Result<u8, CommandError> {
-        match &self.command {
-            ClusterCommand::Init { name, force, short_consensus, nodes } => self.init(name, nodes, *force, *short_consensus),
-            ClusterCommand::Join { member, address, force } => self.join(member, address, *force),
-            ClusterCommand::Remove { node } => self.remove(node, socket),
-            ClusterCommand::AddRemote(args) => self.with_members(|members| args.run(members, socket, self.dry_run)),
-            ClusterCommand::RemoteKey { machines } => {
-                self.with_members(|members| remote_key::hand_out(members, machines, self.dry_run))
-            }
-            ClusterCommand::Roll(args) => {
-                self.with_members(|members| args.run(members, socket, self.own_options(socket)?, self.dry_run))
-            }
-            ClusterCommand::Stop(args) => self.with_members(|members| args.run(members, &Steering::of(socket), self.dry_run)),
-            ClusterCommand::Start(args) => self.with_members(|members| args.run(members, &Steering::of(socket), self.dry_run)),
-            ClusterCommand::Backup(args) => {
-                check_rights(&[self.folder(None)])?;
-                self.with_members(|members| args.run(members, self.folder(None).read()?, &Steering::of(socket), self.dry_run))
-            }
-            ClusterCommand::Restore(args) => self.restore(args),
-            ClusterCommand::Adopt => self.with_members(|members| Handover::new(Kind::Adopt, members)?.run(self.dry_run)),
-            ClusterCommand::HandBack => self.with_members(|members| Handover::new(Kind::HandBack, members)?.run(self.dry_run)),
-            ClusterCommand::RestartDaemon => {
-                let machine = Machine { address: None };
-                // After an interrupted restart there may be no daemon to ask.
-                let name = Manager::Pengined.node_name(machine).or_else(|_| self.listed_name())?;
-                Handover::new(Kind::RestartDaemon, &[Member { name: &name, machine }])?.run(self.dry_run)
-            }
-            ClusterCommand::Doctor => return self.with_members(doctor::run),
-            ClusterCommand::Report(args) => self.with_members(|members| args.run(members, socket, self.dry_run)),
-            ClusterCommand::Propagate => self.propagate(socket),
-        }?;
-        Ok(0)
-    }
+/// The options that find the machines of the cluster.
+#[derive(Debug, Args)]
+struct Machines {
+    /// The folder of corosync's configuration, on all nodes
+    #[arg(long, global = true, value_name = "DIR", default_value = DIRECTORY, value_parser = absolute_path)]
+    directory: PathBuf,
+    /// This machine's name in the cluster [default: the node with its host name or its address]
+    #[arg(long, global = true, value_name = "NAME")]
+    here: Option<String>,
+}
 
-    fn propagate(&self, socket: &SocketArg) -> Result<(), CommandError> {
-        let files = self.folder(None).read()?;
-        let nodes = parse(&files)?.nodes();
-        let own = self.own_node(&nodes)?;
-        self.folder(None).check_current(&files)?;
-        self.install(&files, &self.others(&nodes, own))?;
-        if self.dry_run || !socket.path().exists() {
-            return Ok(());
-        }
-        print_line(
-            "Next: 'corosync-cfgtool -R'. Until then, corosync runs with its old files, and a node that reboots may not rejoin",
-        )
-    }
-
-    fn restore(&self, args: &RestoreArgs) -> Result<(), CommandError> {
-        let restore = args.open()?;
-        self.with_machines_of(&parse(restore.corosync())?.nodes(), |members| {
-            let folders = Vec::from_iter(members.iter().map(|member| self.folder(member.machine.address)));
-            restore.run(members, || self.install(restore.corosync(), &folders), self.dry_run)
-        })
-    }
-
-    fn init(&self, name: &str, nodes: &[Node], is_forced: bool, has_short_consensus: bool) -> Result<(), CommandError> {
-        node::check(nodes).map_err(usage)?;
-        if has_short_consensus && nodes.len() != 2 {
-            let problem =
-                "--short-consensus is only for two nodes: with more, healthy nodes could drop out when another one fails";
-            return Err(CommandError::new(status::USAGE, problem));
-        }
-        self.own_node(nodes)?;
-        let folder = self.folder(None);
-        if !is_forced && folder.current_configuration()?.is_some_and(|text| is_in_use(&text)) {
-            return Err(self.already_in_cluster());
-        }
-        let usual = Section::new(name, nodes);
-        let configuration = if has_short_consensus { usual.with_consensus_of_pair() } else { usual }.to_string();
-        let files = Files { configuration, key: files::new_key()? };
-        self.install(&files, &[folder])?;
-        let option = if self.directory == Path::new(DIRECTORY) {
-            String::new()
-        } else {
-            format!(" --directory {}", self.directory.display())
-        };
-        print_line(&format!("Next: 'pengine cluster propagate{option}'; then restart corosync, and start pengined, on all nodes"))
-    }
-
+impl Machines {
     /// This machine's node. Like corosync, this tries the host name first, and then the addresses.
     fn own_node<'a>(&self, nodes: &'a [Node]) -> Result<&'a Node, CommandError> {
         if nodes.is_empty() {
@@ -255,101 +182,6 @@ impl ClusterArgs {
             names.join(", ")
         );
         Err(CommandError::new(status::USAGE, problem))
-    }
-
-    fn already_in_cluster(&self) -> CommandError {
-        let file = self.directory.join("corosync.conf");
-        let problem = format_args!(
-            "{} already exists and defines a cluster; --force \
-                 replaces the file and keeps a backup",
-            file.display()
-        );
-        CommandError::new(status::USAGE, problem)
-    }
-
-    fn join(&self, member: &str, addresses: &[String], is_forced: bool) -> Result<(), CommandError> {
-        check_rights(&[self.folder(None), self.folder(Some(member))])?;
-        let files = self.folder(Some(member)).read()?;
-        let mut configuration = parse(&files)?;
-        let is_other_cluster = |text: &String| {
-            is_in_use(text) && !Section::parse(text).is_ok_and(|current| current.is_of_same_cluster(&configuration))
-        };
-        if !is_forced && self.folder(None).current_configuration()?.as_ref().is_some_and(is_other_cluster) {
-            return Err(self.already_in_cluster());
-        }
-        let name = self.here()?;
-        let addresses = if addresses.is_empty() { vec![name.clone()] } else { addresses.to_vec() };
-        let node = Node::new(&name, addresses).map_err(usage)?;
-        let nodes = configuration.nodes();
-        if nodes.is_empty() {
-            let problem = format_args!("corosync.conf on {member} lists no nodes; add a nodelist with all of them there first");
-            return Err(CommandError::new(status::UNUSABLE, problem));
-        }
-        if is_member(&node, &nodes, member)? {
-            self.install(&files, &[self.folder(None)])?;
-        } else {
-            check_links(&node, &nodes, member)?;
-            configuration.add_node(&node);
-            let files = Files { configuration: configuration.to_string(), ..files };
-            let mut folders = vec![self.folder(None)];
-            folders.extend(self.others(&nodes, &node));
-            self.install(&files, &folders)?;
-            if self.dry_run {
-                print_line(&format!("Would reload the configuration of corosync on {member}"))?;
-            } else {
-                self.folder(Some(member)).reload()?;
-            }
-        }
-        // With another directory, this may not be the machine's real configuration.
-        let mut to_start = Vec::new();
-        if self.directory == Path::new(DIRECTORY) {
-            let (from, joining) = (Machine { address: Some(member) }, Member { name: &name, machine: Machine { address: None } });
-            if let Some(key) = RemoteKey::of(from, self.dry_run)? {
-                key.install(joining)?;
-            }
-            if !self.dry_run {
-                to_start = units::take_over(from, joining)?;
-            }
-        }
-        to_start.push("pengined");
-        print_line(&format!("Next: restart corosync, and start {}, on this machine", to_start.join(" and ")))
-    }
-
-    fn remove(&self, name: &str, socket: &SocketArg) -> Result<(), CommandError> {
-        let files = self.folder(None).read()?;
-        let mut configuration = parse(&files)?;
-        let before = configuration.nodes();
-        let (listed, name) = &both_names(&configuration, name, socket)?;
-        node_removal::refuse_running_node(socket, name)?;
-        let own = self.own_node(&before)?;
-        if own.name == *listed {
-            return Err(CommandError::new(
-                status::USAGE,
-                format_args!("this machine is {name}, and a node can't remove itself; run the command on another node"),
-            ));
-        }
-        configuration.remove_node(listed);
-        if configuration.has_quorum_flag("two_node") {
-            node_removal::refuse_pair_with_only_watchdogs(socket, name)?;
-        }
-        node_removal::show_losses(socket, name)?;
-        let nodes = configuration.nodes();
-        let mut folders = vec![self.folder(None)];
-        folders.extend(self.others(&nodes, own));
-        self.install(&Files { configuration: configuration.to_string(), ..files }, &folders)?;
-        if configuration.has_quorum_flag("two_node") {
-            print_line("Two nodes remain, so corosync.conf gets two_node")?;
-        }
-        if self.dry_run {
-            return print_line(&format!("Would reload the configuration of corosync, and remove {name} from the CIB"));
-        }
-        self.folder(None).reload()?;
-        // The daemon keeps a node until corosync has told it the new list.
-        let has_ended = || node_removal::remove_node(socket, name).inspect_err(|_| std::thread::sleep(RELOAD_PAUSE)).is_ok();
-        if !std::iter::repeat_with(has_ended).take(RELOAD_TRIES).any(|has_ended| has_ended) {
-            node_removal::remove_node(socket, name)?;
-        }
-        print_line(&format!("Removed {name}. Next: disable corosync and pengined there, so that they don't start again"))
     }
 
     /// The nodes in corosync's list. A machine that is alone has only itself.
@@ -381,23 +213,6 @@ impl ClusterArgs {
         work(&named.iter().map(|(name, machine)| Member { name: name.trim(), machine: *machine }).collect::<Vec<_>>())
     }
 
-    /// The options that lead another process to the same cluster and the same node.
-    fn own_options(&self, socket: &SocketArg) -> Result<Vec<String>, CommandError> {
-        let absolute = |path: &Path| std::path::absolute(path).map_err(|error| CommandError::new(status::SOFTWARE, error));
-        Ok(vec![
-            format!("--directory={}", absolute(&self.directory)?.display()),
-            format!("--here={}", self.own_node(&self.nodes()?)?.name),
-            format!("--socket={}", absolute(&socket.path())?.display()),
-        ])
-    }
-
-    /// The name with which the daemon starts on this machine.
-    fn listed_name(&self) -> Result<String, CommandError> {
-        let nodes = self.nodes()?;
-        let own = self.own_node(&nodes)?;
-        if own.is_nameless() { self.here() } else { Ok(own.name.clone()) }
-    }
-
     /// Returns the name of this machine in the cluster.
     fn here(&self) -> Result<String, CommandError> {
         self.here.clone().map_or_else(node::host_name, Ok)
@@ -406,17 +221,220 @@ impl ClusterArgs {
     fn folder<'a>(&'a self, address: Option<&'a str>) -> Folder<'a> {
         Folder { address, directory: &self.directory }
     }
+}
+
+impl ClusterArgs {
+    /// Runs the command. Returns the exit status.
+    pub(super) fn run(&self, socket: &SocketArg) -> Result<u8, CommandError> {
+        match &self.command {
+            ClusterCommand::Init { name, force, short_consensus, nodes } => self.init(name, nodes, *force, *short_consensus),
+            ClusterCommand::Join { member, address, force } => self.join(member, address, *force),
+            ClusterCommand::Remove { node } => self.remove(node, socket),
+            ClusterCommand::AddRemote(args) => self.machines.with_members(|members| args.run(members, socket, self.dry_run)),
+            ClusterCommand::RemoteKey { machines } => {
+                self.machines.with_members(|members| remote_key::hand_out(members, machines, self.dry_run))
+            }
+            ClusterCommand::Roll(args) => {
+                self.machines.with_members(|members| args.run(members, socket, self.own_options(socket)?, self.dry_run))
+            }
+            ClusterCommand::Stop(args) => {
+                self.machines.with_members(|members| args.run(members, &Steering::of(socket), self.dry_run))
+            }
+            ClusterCommand::Start(args) => {
+                self.machines.with_members(|members| args.run(members, &Steering::of(socket), self.dry_run))
+            }
+            ClusterCommand::Backup(args) => {
+                check_rights(&[self.machines.folder(None)])?;
+                self.machines.with_members(|members| {
+                    args.run(members, self.machines.folder(None).read()?, &Steering::of(socket), self.dry_run)
+                })
+            }
+            ClusterCommand::Restore(args) => self.restore(args),
+            ClusterCommand::Adopt => self.machines.with_members(|members| Handover::new(Kind::Adopt, members)?.run(self.dry_run)),
+            ClusterCommand::HandBack => {
+                self.machines.with_members(|members| Handover::new(Kind::HandBack, members)?.run(self.dry_run))
+            }
+            ClusterCommand::RestartDaemon => {
+                let machine = Machine { address: None };
+                // After an interrupted restart there may be no daemon to ask.
+                let name = Manager::Pengined.node_name(machine).or_else(|_| self.listed_name())?;
+                Handover::new(Kind::RestartDaemon, &[Member { name: &name, machine }])?.run(self.dry_run)
+            }
+            ClusterCommand::Doctor => return self.machines.with_members(doctor::run),
+            ClusterCommand::Report(args) => self.machines.with_members(|members| args.run(members, socket, self.dry_run)),
+            ClusterCommand::Propagate => self.propagate(socket),
+        }?;
+        Ok(0)
+    }
+
+    fn propagate(&self, socket: &SocketArg) -> Result<(), CommandError> {
+        let files = self.machines.folder(None).read()?;
+        let nodes = parse(&files)?.nodes();
+        let own = self.machines.own_node(&nodes)?;
+        self.machines.folder(None).check_current(&files)?;
+        self.install(&files, &self.others(&nodes, own))?;
+        if self.dry_run || !socket.path().exists() {
+            return Ok(());
+        }
+        print_line(
+            "Next: 'corosync-cfgtool -R'. Until then, corosync runs with its old files, and a node that reboots may not rejoin",
+        )
+    }
+
+    fn restore(&self, args: &RestoreArgs) -> Result<(), CommandError> {
+        let restore = args.open()?;
+        self.machines.with_machines_of(&parse(restore.corosync())?.nodes(), |members| {
+            let folders = Vec::from_iter(members.iter().map(|member| self.machines.folder(member.machine.address)));
+            restore.run(members, || self.install(restore.corosync(), &folders), self.dry_run)
+        })
+    }
+
+    fn init(&self, name: &str, nodes: &[Node], is_forced: bool, has_short_consensus: bool) -> Result<(), CommandError> {
+        node::check(nodes).map_err(usage)?;
+        if has_short_consensus && nodes.len() != 2 {
+            let problem =
+                "--short-consensus is only for two nodes: with more, healthy nodes could drop out when another one fails";
+            return Err(CommandError::new(status::USAGE, problem));
+        }
+        self.machines.own_node(nodes)?;
+        let folder = self.machines.folder(None);
+        if !is_forced && folder.current_configuration()?.is_some_and(|text| is_in_use(&text)) {
+            return Err(self.already_in_cluster());
+        }
+        let usual = Section::new(name, nodes);
+        let configuration = if has_short_consensus { usual.with_consensus_of_pair() } else { usual }.to_string();
+        let files = Files { configuration, key: files::new_key()? };
+        self.install(&files, &[folder])?;
+        let option = if self.machines.directory == Path::new(DIRECTORY) {
+            String::new()
+        } else {
+            format!(" --directory {}", self.machines.directory.display())
+        };
+        print_line(&format!("Next: 'pengine cluster propagate{option}'; then restart corosync, and start pengined, on all nodes"))
+    }
+
+    fn already_in_cluster(&self) -> CommandError {
+        let file = self.machines.directory.join("corosync.conf");
+        let problem = format_args!(
+            "{} already exists and defines a cluster; --force \
+                 replaces the file and keeps a backup",
+            file.display()
+        );
+        CommandError::new(status::USAGE, problem)
+    }
+
+    fn join(&self, member: &str, addresses: &[String], is_forced: bool) -> Result<(), CommandError> {
+        check_rights(&[self.machines.folder(None), self.machines.folder(Some(member))])?;
+        let files = self.machines.folder(Some(member)).read()?;
+        let mut configuration = parse(&files)?;
+        let is_other_cluster = |text: &String| {
+            is_in_use(text) && !Section::parse(text).is_ok_and(|current| current.is_of_same_cluster(&configuration))
+        };
+        if !is_forced && self.machines.folder(None).current_configuration()?.as_ref().is_some_and(is_other_cluster) {
+            return Err(self.already_in_cluster());
+        }
+        let name = self.machines.here()?;
+        let addresses = if addresses.is_empty() { vec![name.clone()] } else { addresses.to_vec() };
+        let node = Node::new(&name, addresses).map_err(usage)?;
+        let nodes = configuration.nodes();
+        if nodes.is_empty() {
+            let problem = format_args!("corosync.conf on {member} lists no nodes; add a nodelist with all of them there first");
+            return Err(CommandError::new(status::UNUSABLE, problem));
+        }
+        if is_member(&node, &nodes, member)? {
+            self.install(&files, &[self.machines.folder(None)])?;
+        } else {
+            check_links(&node, &nodes, member)?;
+            configuration.add_node(&node);
+            let files = Files { configuration: configuration.to_string(), ..files };
+            let mut folders = vec![self.machines.folder(None)];
+            folders.extend(self.others(&nodes, &node));
+            self.install(&files, &folders)?;
+            if self.dry_run {
+                print_line(&format!("Would reload the configuration of corosync on {member}"))?;
+            } else {
+                self.machines.folder(Some(member)).reload()?;
+            }
+        }
+        // With another directory, this may not be the machine's real configuration.
+        let mut to_start = Vec::new();
+        if self.machines.directory == Path::new(DIRECTORY) {
+            let (from, joining) = (Machine { address: Some(member) }, Member { name: &name, machine: Machine { address: None } });
+            if let Some(key) = RemoteKey::of(from, self.dry_run)? {
+                key.install(joining)?;
+            }
+            if !self.dry_run {
+                to_start = units::take_over(from, joining)?;
+            }
+        }
+        to_start.push("pengined");
+        print_line(&format!("Next: restart corosync, and start {}, on this machine", to_start.join(" and ")))
+    }
+
+    fn remove(&self, name: &str, socket: &SocketArg) -> Result<(), CommandError> {
+        let files = self.machines.folder(None).read()?;
+        let mut configuration = parse(&files)?;
+        let before = configuration.nodes();
+        let (listed, name) = &both_names(&configuration, name, socket)?;
+        node_removal::refuse_running_node(socket, name)?;
+        let own = self.machines.own_node(&before)?;
+        if own.name == *listed {
+            return Err(CommandError::new(
+                status::USAGE,
+                format_args!("this machine is {name}, and a node can't remove itself; run the command on another node"),
+            ));
+        }
+        configuration.remove_node(listed);
+        if configuration.has_quorum_flag("two_node") {
+            node_removal::refuse_pair_with_only_watchdogs(socket, name)?;
+        }
+        node_removal::show_losses(socket, name)?;
+        let nodes = configuration.nodes();
+        let mut folders = vec![self.machines.folder(None)];
+        folders.extend(self.others(&nodes, own));
+        self.install(&Files { configuration: configuration.to_string(), ..files }, &folders)?;
+        if configuration.has_quorum_flag("two_node") {
+            print_line("Two nodes remain, so corosync.conf gets two_node")?;
+        }
+        if self.dry_run {
+            return print_line(&format!("Would reload the configuration of corosync, and remove {name} from the CIB"));
+        }
+        self.machines.folder(None).reload()?;
+        // The daemon keeps a node until corosync has told it the new list.
+        let has_ended = || node_removal::remove_node(socket, name).inspect_err(|_| std::thread::sleep(RELOAD_PAUSE)).is_ok();
+        if !std::iter::repeat_with(has_ended).take(RELOAD_TRIES).any(|has_ended| has_ended) {
+            node_removal::remove_node(socket, name)?;
+        }
+        print_line(&format!("Removed {name}. Next: disable corosync and pengined there, so that they don't start again"))
+    }
+
+    /// The options that lead another process to the same cluster and the same node.
+    fn own_options(&self, socket: &SocketArg) -> Result<Vec<String>, CommandError> {
+        let absolute = |path: &Path| std::path::absolute(path).map_err(|error| CommandError::new(status::SOFTWARE, error));
+        Ok(vec![
+            format!("--directory={}", absolute(&self.machines.directory)?.display()),
+            format!("--here={}", self.machines.own_node(&self.machines.nodes()?)?.name),
+            format!("--socket={}", absolute(&socket.path())?.display()),
+        ])
+    }
+
+    /// The name with which the daemon starts on this machine.
+    fn listed_name(&self) -> Result<String, CommandError> {
+        let nodes = self.machines.nodes()?;
+        let own = self.machines.own_node(&nodes)?;
+        if own.is_nameless() { self.machines.here() } else { Ok(own.name.clone()) }
+    }
 
     /// Returns the folders of all other nodes.
     fn others<'a>(&'a self, nodes: &'a [Node], own: &Node) -> Vec<Folder<'a>> {
-        nodes.iter().filter(|node| *node != own).map(|node| self.folder(Some(node.address()))).collect()
+        nodes.iter().filter(|node| *node != own).map(|node| self.machines.folder(Some(node.address()))).collect()
     }
 
     /// Installs files in all folders. If corosync refuses them on one machine, nothing changes on any.
     fn install(&self, files: &Files, folders: &[Folder<'_>]) -> Result<(), CommandError> {
         check_rights(folders)?;
-        let (directory, key) = (self.directory.display(), files.key_name());
-        let key_path = self.directory.join(&key).display().to_string();
+        let (directory, key) = (self.machines.directory.display(), files.key_name());
+        let key_path = self.machines.directory.join(&key).display().to_string();
         if self.dry_run {
             return folders.iter().try_for_each(|folder| match folder.address {
                 None => print_line(&format!(

@@ -1,6 +1,7 @@
 //! What the commands that lead a whole cluster through several steps ask of the daemon.
 
 use pengine::cib::EditableCib;
+use pengine::crm_language::{LoadMode, LoadOptions, load};
 use pengine::{Cib, Settings};
 use pengine_control::{Change, ClusterStatus, Failure, Request, RequestOptions, TransitionState};
 use pengine_controller::verdict::{Issue, Verdict};
@@ -63,6 +64,20 @@ impl Steering {
             edit(cib);
             Ok(())
         })
+    }
+
+    /// What needs attention, whether the cluster is at rest or not.
+    pub(crate) fn verdict(&self) -> Result<Verdict, CommandError> {
+        verdict_over(&mut self.0.connect_with_timeout()?)
+    }
+
+    /// Changes the configuration by a text in the crm language. With `is_trial`, it only fails if the text doesn't fit.
+    pub(crate) fn load(&self, text: &str, mode: LoadMode, is_trial: bool) -> Result<(), CommandError> {
+        let edit = |cib: &mut EditableCib| match load(cib, text, &LoadOptions::new(mode)).err().into_iter().flatten().next() {
+            Some(error) => Err(CommandError::new(status::INCOMPLETE, error.problem)),
+            None => Ok(()),
+        };
+        if is_trial { edit(&mut self.0.configuration()?.0) } else { self.0.edit(edit) }
     }
 
     /// A problem with its cause and its remedy, as an item of a list.

@@ -8,8 +8,6 @@ use crate::cib::{EditableCib, ElementId, ElementRef, parse_bool};
 
 /// Our own commands begin the names of their attributes and constraints with this.
 pub(super) const OWN: &str = "pengine-";
-/// How the id of the ban begins under which a former PostgreSQL primary is rewound.
-const REJOIN_BAN: &str = "pengine-rejoin-";
 const OPTIONS: [&str; 7] = [
     "maintenance-mode",
     "stop-all-resources",
@@ -158,10 +156,10 @@ pub(super) fn add_pair(new: &mut EditableCib, owner: &Owner, element: ElementId,
     }
 }
 
-/// Whether the location constraint with this id keeps outdated or half-repaired data from being used.
+/// Whether the location constraint with this id keeps outdated data from being used.
 #[must_use]
 pub fn guards_data(id: &str) -> bool {
-    id.starts_with(DRBD_CONSTRAINT) || id.starts_with(REJOIN_BAN)
+    id.starts_with(DRBD_CONSTRAINT)
 }
 
 /// Moves and bans. Those that guard data are kept with the records of agents.

@@ -243,7 +243,8 @@ fn alerts(root: ElementRef<'_>) -> impl Iterator<Item = (&str, &str)> {
 /// Whether `pengined` brings this agent itself.
 #[must_use]
 pub fn is_own_agent(agent: &AgentName) -> bool {
-    agent.provider.as_deref() == Some(OWN_PROVIDER) && ["Dlm", "Service", "Stateful"].contains(&agent.type_name.as_str())
+    agent.provider.as_deref() == Some(OWN_PROVIDER)
+        && ["Dlm", "Service", "Stateful", "postgresql"].contains(&agent.type_name.as_str())
 }
 
 /// The names and values of the parameters in the element of a resource.

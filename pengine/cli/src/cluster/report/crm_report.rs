@@ -68,8 +68,11 @@ pub(crate) fn run_if_called_as_crm_report(arguments: &[OsString]) -> Option<Exit
     }
     let CrmReport { output, dest, from, to, nodes, single_node, mask, .. } = tool;
     let report = ReportArgs { output: output.or(dest), since: from, until: to, node: nodes, local: single_node, mask };
-    let cluster =
-        ClusterArgs { command: ClusterCommand::Report(report), dry_run: false, directory: DIRECTORY.into(), here: None };
+    let cluster = ClusterArgs {
+        command: ClusterCommand::Report(report),
+        dry_run: false,
+        machines: super::super::Machines { directory: DIRECTORY.into(), here: None },
+    };
     Some(ExitCode::from(cluster.run(&SocketArg::of(None)).unwrap_or_else(|error| {
         print_error(&error.message);
         error.status

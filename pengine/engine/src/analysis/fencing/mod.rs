@@ -301,6 +301,12 @@ impl FenceSetup {
         self.is_enabled && !others.is_empty() && !self.can_be_fenced_by(target, &others)
     }
 
+    /// Whether the cluster fences at all.
+    #[must_use]
+    pub fn is_enabled(&self) -> bool {
+        self.is_enabled
+    }
+
     /// Whether some nodes can fence a target, if each agent succeeds.
     #[must_use]
     pub fn can_be_fenced_by(&self, target: &str, callers: &[&str]) -> bool {
