@@ -18,7 +18,7 @@ pub(crate) type Result<T, E = Error> = std::result::Result<T, E>;
 pub enum Error {
     #[error("{}: {source}", path.display())]
     File { path: PathBuf, source: io::Error },
-    #[error("{} is damaged", .0.display())]
+    #[error("{} is damaged. 'pengine postgresql copy' repairs the instance", .0.display())]
     Damaged(PathBuf),
     #[error("{program} has failed: {message}")]
     Program { program: String, message: String },
@@ -49,7 +49,7 @@ pub enum Error {
     #[error("{} needs {needed_mb} MB of free space", path.display())]
     NoRoom { path: PathBuf, needed_mb: u64 },
     #[error("the server has been promoted or restarted outside the cluster")]
-    WrongRole,
+    Interference,
     #[error("a later primary has been elected")]
     Deposed,
     #[error("a majority of the members has not confirmed that this instance has all commits")]

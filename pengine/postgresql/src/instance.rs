@@ -113,6 +113,10 @@ impl Instance {
         self.datadir.join("pg_wal")
     }
 
+    pub(crate) fn standby_signal(&self) -> PathBuf {
+        self.datadir.join("standby.signal")
+    }
+
     pub(crate) fn pid_file(&self) -> PathBuf {
         self.datadir.join("postmaster.pid")
     }

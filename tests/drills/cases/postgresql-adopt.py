@@ -12,7 +12,6 @@ from rig.postgresql import ADDRESS, AS_POSTGRES, BIN, CONFIGURATION, DATA, TABLE
 
 NEEDS = [*postgresql.NEEDS, "/usr/lib/ocf/resource.d/heartbeat/pgsqlms"]
 NOT_UNDER_PACEMAKER = postgresql.NOT_UNDER_PACEMAKER
-TOKEN = 3
 SECONDS = 110
 CONFIG = config(3)
 RESOURCES = f"""primitive db ocf:heartbeat:pgsqlms params bindir={BIN} pgdata={CONFIGURATION} datadir={DATA} \\

@@ -14,7 +14,6 @@ from rig.postgresql import AS_POSTGRES, BIN, DATA, PSQL, Database, config
 
 NEEDS = postgresql.NEEDS
 NOT_UNDER_PACEMAKER = postgresql.NOT_UNDER_PACEMAKER
-TOKEN = 3
 SECONDS = 100
 CONFIG = config(3)
 ARCHIVING = """archive_mode = on

@@ -10,7 +10,6 @@ from rig.postgresql import LOG, PSQL, Database, config
 
 NEEDS = postgresql.NEEDS
 NOT_UNDER_PACEMAKER = postgresql.NOT_UNDER_PACEMAKER
-TOKEN = 3
 SECONDS = 60
 CONFIG = config(3)
 

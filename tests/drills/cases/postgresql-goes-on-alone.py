@@ -12,7 +12,6 @@ from rig.postgresql import DATA, Database, config
 
 NEEDS = postgresql.NEEDS
 NOT_UNDER_PACEMAKER = postgresql.NOT_UNDER_PACEMAKER
-TOKEN = 3
 SECONDS = 90
 CONFIG = config(3)
 

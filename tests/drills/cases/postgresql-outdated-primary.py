@@ -11,7 +11,6 @@ from rig.postgresql import Database, config
 
 NEEDS = postgresql.NEEDS
 NOT_UNDER_PACEMAKER = postgresql.NOT_UNDER_PACEMAKER
-TOKEN = 3
 SECONDS = 80
 CONFIG = config(3)
 TIMELINE = "select left(pg_walfile_name(pg_current_wal_lsn()), 8)"

@@ -12,7 +12,6 @@ from rig.postgresql import Database, config
 NEEDS = postgresql.NEEDS
 NOT_UNDER_PACEMAKER = postgresql.NOT_UNDER_PACEMAKER
 NODES = 2
-TOKEN = 3
 SECONDS = 90
 CONFIG = config(2)
 

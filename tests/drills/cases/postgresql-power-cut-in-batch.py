@@ -11,7 +11,6 @@ from rig.postgresql import LOG, PSQL, Database, config
 
 NEEDS = postgresql.NEEDS
 NOT_UNDER_PACEMAKER = postgresql.NOT_UNDER_PACEMAKER
-TOKEN = 3
 SECONDS = 60
 CONFIG = config(3)
 BATCH = """begin;
@@ -35,7 +34,7 @@ def steps(c):
     c.power_off(*c.nodes)
     database.boot("n2", "n3")
     database.judge("after the power cut")
-    logs = "".join(c.run(node, f"cat {LOG}") for node in ("n2", "n3"))
-    c.expect("not yet accepting" in logs or "not accepting" in logs, "the standbys have accepted sessions")
+    since_boot = c.run(database.primary(), f"cat {LOG}").rpartition("starting PostgreSQL")[2]
+    c.expect("read-only connections" not in since_boot, "the standby has accepted sessions before its promotion")
     database.boot("n1")
     database.await_redundancy()

@@ -12,7 +12,6 @@ from rig.postgresql import DATA, PSQL, Database, config
 
 NEEDS = postgresql.NEEDS
 NOT_UNDER_PACEMAKER = postgresql.NOT_UNDER_PACEMAKER
-TOKEN = 3
 SECONDS = 60
 CONFIG = config(3)
 CANCEL = """select pg_sleep(2);

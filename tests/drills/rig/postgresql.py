@@ -43,9 +43,14 @@ INSERT = (
     "insert into rows values (gen_random_uuid()) returning "
     "id, extract(epoch from clock_timestamp()), left(pg_walfile_name(pg_current_wal_lsn()), 8);"
 )
+# It saves the processor the attempts on a standby. A primary has standby.signal, too.
 CLIENT = f"""cd /
+is_promoted() {{
+    read -r text </run/pengine-postgresql/db/runtime.json
+    [ "${{text#*'"term":{{'}}" != "$text" ]
+}} 2>/dev/null
 until [ -e /srv/no-clients ]; do
-    if [ -S /run/postgresql/.s.PGSQL.5432 ] && [ ! -e {DATA}/standby.signal ]; then
+    if [ -S /run/postgresql/.s.PGSQL.5432 ] && {{ [ ! -e {DATA}/standby.signal ] || is_promoted; }}; then
         while sleep 0.1 && [ ! -e /srv/no-clients ]; do echo "{INSERT}"; done | {PSQL} >>/srv/acknowledged 2>/dev/null
     fi
     sleep 0.1

@@ -11,6 +11,7 @@ use crate::clock::{Attempts, Moment};
 use crate::error::{Error, Result};
 use crate::instance::Instance;
 use crate::repair;
+use crate::server::configuration::Configuration;
 use crate::server::control::Control;
 use crate::server::processes::{self, Postmaster};
 use crate::server::sql::Connection;
@@ -159,13 +160,18 @@ impl Participant<'_> {
         let is_primary = self.runtime.term.is_some();
         Ok(match &self.server {
             Server::Frozen => Some(Error::Timeout("the server".to_owned())),
-            Server::Answering(status) if status.is_standby == is_primary => Some(Error::WrongRole),
+            Server::Answering(status)
+                if status.is_standby == is_primary || status.configuration != Configuration::of(self.instance).path() =>
+            {
+                Some(Error::Interference)
+            }
+            Server::Recovering if is_primary => Some(Error::Interference),
             Server::Down if is_primary => Some(processes::ended(self.instance)),
             // A new start would end in the same way, unless it gets higher limits.
             Server::Down if self.runtime.launch.is_up && self.instance.has_room()? && !self.lacks_limits()? => {
                 Some(processes::ended(self.instance))
             }
-            Server::Down | Server::Answering(_) | Server::Refusing(_) => None,
+            Server::Down | Server::Recovering | Server::Answering(_) | Server::Refusing(_) => None,
         })
     }
 

@@ -16,7 +16,7 @@ use crate::rule::position::Timeline;
 use crate::server::configuration::application_name;
 use crate::server::control::Control;
 use crate::server::sql::Connection;
-use crate::server::status::source;
+use crate::server::status::{Server, history_of};
 use crate::server::wal::Wal;
 use crate::state_file::Data;
 
@@ -50,6 +50,10 @@ impl Participant<'_> {
         };
         self.configure()?;
         self.keep_running()?;
+        if let Server::Refusing(error) = &self.server {
+            self.runtime.score = Score::Unfit;
+            return Ok(Some(if self.instance.has_room()? { Problem::Refusing(error.to_string()) } else { Problem::NoRoom }));
+        }
         let Some(cause) = self.runtime.launch.failure.clone().filter(|_| !self.runtime.launch.is_up) else { return Ok(problem) };
         if repair::is_running(self.instance)? || !matches!(self.state.get().data, Data::Intact | Data::Rewound { .. }) {
             return Ok(problem);
@@ -160,8 +164,8 @@ impl Participant<'_> {
 
     fn ask_leader(&self, leader: Leader<'_>) -> Result<Source> {
         let connection = Connection::remote(self.instance, &leader.primary.endpoint, UNCOUNTED);
-        let found = source(self.instance, &connection, GRACE.min(self.deadline.remaining()))?;
-        if found.history.end.timeline == leader.membership.timeline { Ok(found) } else { Err(crate::Error::OtherTimeline) }
+        let history = history_of(self.instance, &connection, leader.membership.timeline, GRACE.min(self.deadline.remaining()))?;
+        Ok(Source { history, oldest: leader.primary.oldest })
     }
 
     /// Takes the next step towards streaming. Returns no problem if the server only has to connect.
@@ -174,14 +178,14 @@ impl Participant<'_> {
             Data::Foreign if !wants_copy && !is_empty => return Ok(Some(Problem::ForeignData)),
             Data::Damaged { floor, .. } => Job { method: Method::Copy, floor },
             Data::Rewound { floor, timeline, resume } => {
-                if !wants_copy && timeline == wanted.timeline && resume >= self.ask_leader(leader)?.oldest {
+                if !wants_copy && timeline == wanted.timeline && resume >= leader.primary.oldest {
                     return self.attach(wanted).map(|()| Some(Problem::CatchingUp));
                 }
                 Job { method: Method::Copy, floor }
             }
             Data::Intact if !is_empty => {
-                // The receiver of an earlier primary could still extend the WAL.
-                if !self.is_attached_to(wanted.timeline) {
+                // A receiver could still extend the WAL, and confirm commits beyond the floor.
+                if !self.is_attached_to(wanted.timeline) || wants_copy {
                     self.cast_ballot()?;
                     self.report.voter.ballot = None;
                 }
@@ -196,6 +200,8 @@ impl Participant<'_> {
                         }
                         return self.attach(wanted).map(|()| None);
                     }
+                    // The next step reads the floor, with the receiver gone.
+                    _ if self.runtime.may_receive => return self.detach().map(|()| None),
                     Course::Attach => Job { method: Method::Copy, floor: own.end },
                     Course::Rewind { floor } if !wants_copy && self.runtime.repairs.count < REWIND_ATTEMPTS => {
                         Job { method: Method::Rewind, floor }

@@ -13,12 +13,13 @@ use crate::clock::{Moment, wait_until};
 use crate::error::{Error, Result};
 use crate::rule::following::is_deposed;
 use crate::rule::members::{Advance, Members, Peers, Progress, copies, proposal};
-use crate::rule::position::Position;
+use crate::rule::position::{Lsn, Position};
 use crate::server::archive;
 use crate::server::configuration::application_name;
 use crate::server::processes::Postmaster;
 use crate::server::sql::Endpoint;
 use crate::server::status::{Replica, Server, Status};
+use crate::server::wal::oldest;
 
 /// A replica that lacks more bytes than this doesn't become a member yet, because commits could have to wait for it.
 const JOINING_LAG: u64 = 16 << 20;
@@ -46,10 +47,6 @@ impl Participant<'_> {
         let gives_way = !has_room && reports.values().any(|report| report.can_relieve);
         self.runtime.score = if gives_way { Score::Unfit } else { Score::Primary };
         self.configure()?;
-        // A server with too many sessions is no reason for a failover, because its successor would get them, too.
-        if let Server::Refusing(error) = &self.server {
-            return Ok(Some(Problem::Refusing(error.to_string())));
-        }
         let nodes = self.cluster.node_names()?;
         let missing = self.describe(&nodes)?;
         if missing.is_empty() {
@@ -58,15 +55,24 @@ impl Participant<'_> {
         let is_overdue = !missing.is_empty() && self.runtime.idle_since.get_or_insert_with(Moment::now).elapsed() > GRACE;
         self.publish()?;
         wait_until(CHANGE_TIME, || self.change_members(&nodes, is_overdue).map(|is_changing| !is_changing))?;
+        // A server with too many sessions is no reason for a failover, because its successor would get them, too.
+        if let Server::Refusing(error) = &self.server
+            && has_room
+        {
+            return Ok(Some(Problem::Refusing(error.to_string())));
+        }
         let is_alone = self.runtime.term.as_ref().is_some_and(|term| term.counted.len() == 1);
         Ok(if is_overdue && !is_alone { Some(Problem::CommitsWait(missing)) } else { (!has_room).then_some(Problem::NoRoom) })
     }
 
     /// Puts the server's state into the report and the figures. Returns the missing members, if commits have to wait for them.
     fn describe(&mut self, nodes: &Members) -> Result<Members> {
-        let (Some(status), Some(term), Some(postmaster)) =
-            (self.server.status(), &self.runtime.term, Postmaster::find(self.instance)?)
-        else {
+        let (Some(term), Some(postmaster)) = (&self.runtime.term, Postmaster::find(self.instance)?) else {
+            return Ok(Members::new());
+        };
+        let endpoint = Endpoint { hosts: self.runtime.identity.hosts.clone(), port: postmaster.port.clone() };
+        let Some(status) = self.server.status() else {
+            self.report.primary.get_or_insert(Primary { endpoint, streaming: Members::new(), oldest: Lsn(0), archived: None });
             return Ok(Members::new());
         };
         let (replicas, wal) = (replicas(status, nodes), self.instance.wal_directory());
@@ -87,8 +93,8 @@ impl Participant<'_> {
         let missing: Members =
             term.counted.iter().filter(|node| *node != self.node() && !streaming.contains(*node)).cloned().collect();
         let can_commit = term.counted.len() - missing.len() >= copies(&term.counted);
-        let endpoint = Endpoint { hosts: self.runtime.identity.hosts.clone(), port: postmaster.port };
-        self.report.primary = Some(Primary { endpoint, streaming, archived });
+        self.report.primary =
+            Some(Primary { endpoint, streaming, oldest: oldest(self.instance, status.segment_size)?, archived });
         Ok(if can_commit { Members::new() } else { missing })
     }
 
@@ -117,10 +123,12 @@ impl Participant<'_> {
     fn next_advance(&mut self, nodes: &Members, reports: &Reports, is_overdue: bool) -> Result<Option<Advance>> {
         let (membership, node, standby_names) =
             (&self.state.get().membership, self.node().to_owned(), self.role().standby_names());
-        let (Some(status), Some(term)) = (self.server.status(), &mut self.runtime.term) else { return Ok(None) };
-        let (replicas, end) = (replicas(status, nodes), status.lsn.unwrap_or_default());
+        // Without SQL, it can still drop a partner that is gone. The commits that wait for that may hold all sessions.
+        let (status, Some(term)) = (self.server.status(), &mut self.runtime.term) else { return Ok(None) };
+        let replicas = status.map(|status| replicas(status, nodes)).unwrap_or_default();
+        let end = status.and_then(|status| status.lsn).unwrap_or_default();
         // The server has read the new names, so each later commit waits for them.
-        if status.standby_names == standby_names {
+        if status.is_some_and(|status| status.standby_names == standby_names) {
             term.counted_from.get_or_insert(end);
         }
         let mut peers = Peers { configured: nodes.clone(), current: Members::new(), failing: Members::new() };
@@ -139,7 +147,8 @@ impl Participant<'_> {
             // After a switchover the former primary connects in a moment, so it is worth waiting for.
             let is_expected =
                 !is_overdue && reports.get(peer).is_some_and(|report| report.voter.is_current && report.is_candidate);
-            let is_streaming = reports.contains_key(peer) && replicas.get(peer).is_some_and(|replica| replica.is_streaming);
+            let is_streaming =
+                reports.contains_key(peer) && (status.is_none() || replicas.get(peer).is_some_and(|it| it.is_streaming));
             peers.failing.extend((!is_streaming && !is_expected).then(|| peer.clone()));
             if !reports.contains_key(peer) && self.cluster.is_stopped_or_fenced(peer)? {
                 progress.away.insert(peer.clone());

@@ -124,7 +124,8 @@ fn carry_out(action: &str, instance: &Instance, deadline: Moment) -> Result<Exit
     let mut cluster = Cluster::connect(&instance.resource, action != "monitor");
     let identity = if action == "start" { Some(cluster.identity()?) } else { None };
     match instance.become_user() {
-        Err(Error::User { .. }) if action == "stop" && !instance.is_installed()? => return Ok(Exit::Success),
+        // A stop has the parameters of its start (EXEC-18), which has then failed here, too.
+        Err(Error::User { .. }) if action == "stop" => return Ok(Exit::Success),
         Err(error @ Error::User { .. }) => return Ok(fail(Exit::WrongArguments, error)),
         result => result?,
     }

@@ -74,6 +74,7 @@ impl<'a> Participant<'a> {
         report.voter.membership.clone_from(&self.state.get().membership);
         report.voter.vote.clone_from(&self.runtime.vote);
         report.claim.clone_from(&self.runtime.claim);
+        report.is_intact = self.state.get().data == Data::Intact;
         report.is_candidate = self.runtime.score != Score::Unfit;
         report
     }
@@ -187,11 +188,16 @@ impl<'a> Participant<'a> {
         if self.state.get().data == Data::Intact && self.runtime.term.is_none() {
             wal.remove_histories_after(wal.history()?.end.timeline)?;
         }
-        let signal = self.instance.datadir.join("standby.signal");
+        self.mark_as_standby()?;
+        self.launch(wal.control.limits)
+    }
+
+    /// Makes the next start one as a standby, whoever makes it.
+    pub(super) fn mark_as_standby(&self) -> Result<()> {
+        let signal = self.instance.standby_signal();
         File::create(&signal).at(&signal)?;
         files::remove(&self.instance.datadir.join("recovery.signal"))?;
-        files::sync(&self.instance.datadir)?;
-        self.launch(wal.control.limits)
+        files::sync(&self.instance.datadir)
     }
 
     /// Starts the server with at least these limits.

@@ -8,8 +8,9 @@ use crate::files;
 use crate::rule::election::Claim;
 use crate::server::archive;
 use crate::server::configuration::Configuration;
-use crate::server::control::{Control, Limits};
+use crate::server::control::{Control, Limits, Phase};
 use crate::server::processes::{self, Postmaster};
+use crate::server::status::Server;
 use crate::server::wal::Wal;
 use crate::state_file::Data;
 
@@ -73,7 +74,8 @@ impl Participant<'_> {
             self.launch(Limits::default())?;
             self.await_primary(false)?;
         }
-        Ok(())
+        // A restart by hand lacks our settings, and would acknowledge commits without any replica.
+        self.mark_as_standby()
     }
 
     fn await_primary(&mut self, is_standby: bool) -> Result<()> {
@@ -87,7 +89,11 @@ impl Participant<'_> {
                 None => return Err(processes::ended(self.instance)),
             }
             self.observe(BRIEF)?;
-            Ok(self.server.status().is_some_and(|status| !status.is_standby))
+            match &self.server {
+                Server::Answering(status) => Ok(!status.is_standby),
+                Server::Refusing(_) => Ok(Control::read(self.instance)?.phase != Phase::Standby),
+                Server::Down | Server::Recovering | Server::Frozen => Ok(false),
+            }
         })?;
         if is_primary { Ok(()) } else { Err(Error::Timeout("the promoted server".to_owned())) }
     }

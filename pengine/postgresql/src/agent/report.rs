@@ -6,13 +6,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::rule::election::{Claim, Voter, Voters};
 use crate::rule::members::Members;
-use crate::rule::position::Position;
+use crate::rule::position::{Lsn, Position};
 use crate::server::sql::Endpoint;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Report {
     pub(super) voter: Voter,
     pub(super) claim: Option<Claim>,
+    /// Its data is not being repaired, so it can win.
+    pub(super) is_intact: bool,
     /// Its promotion score is positive.
     pub(super) is_candidate: bool,
     /// It streams, and has room to be the primary.
@@ -26,6 +28,8 @@ pub(super) struct Primary {
     pub(super) endpoint: Endpoint,
     /// The nodes whose replicas stream. A replica without SQL learns it only here.
     pub(super) streaming: Members,
+    /// The beginning of its oldest segment.
+    pub(super) oldest: Lsn,
     /// How far the archive is complete, if there is one.
     pub(super) archived: Option<Position>,
 }

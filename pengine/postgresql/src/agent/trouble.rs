@@ -76,7 +76,9 @@ impl Problem {
                 list(missing)
             ),
             Self::NoDatabase => {
-                format!("no running instance has the database. For a new one, run 'pengine postgresql create {resource}'")
+                format!(
+                    "no running instance has a whole copy of the database, so bring back a node that has. For a new one, run 'pengine postgresql create {resource}'"
+                )
             }
             Self::CommitsWait(missing) => format!(
                 "commits wait, because too few replicas confirm them (missing: {}). If they are lost for good, run \

@@ -74,6 +74,14 @@ impl Participant<'_> {
         Ok(end)
     }
 
+    /// Lets the server replay all that it has. Somebody may have paused it.
+    fn catch_up(&mut self) -> Result<()> {
+        if self.server.status().is_some_and(|status| status.is_paused) && !repair::is_running(self.instance)? {
+            self.halt(BRIEF)?;
+        }
+        self.keep_running()
+    }
+
     /// Whether a promotion now would keep all WAL up to the ballot.
     fn is_ready(&mut self) -> Result<bool> {
         let Some(end) = self.report.voter.ballot.map(|ballot| ballot.lsn) else { return Ok(false) };
@@ -82,8 +90,8 @@ impl Participant<'_> {
         }
         match &self.server {
             Server::Answering(status) => return Ok(status.lsn >= Some(end)),
-            Server::Refusing(_) if self.runtime.launch.at.elapsed() > SQL_TIME => {}
-            Server::Refusing(_) | Server::Down | Server::Frozen => return Ok(false),
+            Server::Recovering if self.runtime.launch.at.elapsed() > SQL_TIME => {}
+            Server::Recovering | Server::Refusing(_) | Server::Down | Server::Frozen => return Ok(false),
         }
         // A promotion first replays all that it finds, so it is enough that nothing is missing.
         let wal = Wal::open(self.instance)?;
@@ -105,7 +113,8 @@ impl Participant<'_> {
 
     /// The score of an instance that could take over.
     pub(super) fn candidacy(&self) -> Result<Score> {
-        Ok(if self.runtime.has_failed || !self.instance.has_room()? { Score::LastResort } else { Score::Candidate })
+        let is_doubted = self.runtime.has_failed || self.state.get().wants_copy;
+        Ok(if is_doubted || !self.instance.has_room()? { Score::LastResort } else { Score::Candidate })
     }
 
     /// The members of pairs that can't win alone, and have no commit that their partner lacks.
@@ -169,7 +178,7 @@ impl Participant<'_> {
     pub(super) fn await_election(&mut self) -> Result<Option<Problem>> {
         let is_overdue = self.runtime.idle_since.get_or_insert_with(Moment::now).elapsed() > GRACE;
         self.cast_ballot()?;
-        self.keep_running()?;
+        self.catch_up()?;
         self.publish()?;
         let reports = self.reports()?;
         self.vote(&reports)?;
@@ -187,14 +196,14 @@ impl Participant<'_> {
     fn obstacle(&self, reports: &Reports) -> Option<Problem> {
         let voters = voters(reports);
         let election = Election { voters: &voters, away: &Members::new() };
-        let (best, _) = voters.iter().rev().max_by_key(|(_, voter)| voter.ballot)?;
-        if best != self.node() || voters.keys().any(|node| election.claim(node).is_some()) {
+        let (best, own) = reports.iter().rev().max_by_key(|(_, report)| (report.is_intact, report.voter.ballot))?;
+        if best != self.node() || reports.iter().any(|(node, report)| report.is_intact && election.claim(node).is_some()) {
             return None;
         }
         let members = election.membership()?.sets.iter().flatten();
         let missing: Members =
             members.filter(|node| voters.get(*node).is_none_or(|voter| voter.ballot.is_none())).cloned().collect();
-        Some(if self.report.voter.ballot.is_none() { Problem::NoDatabase } else { Problem::NoMajority(missing) })
+        Some(if own.is_intact && own.voter.ballot.is_some() { Problem::NoMajority(missing) } else { Problem::NoDatabase })
     }
 
     /// Takes part in the election of the instance on a node.
@@ -220,7 +229,7 @@ impl Participant<'_> {
 
     /// The candidate's part. Returns whether it is elected.
     fn stand(&mut self) -> Result<bool> {
-        self.keep_running()?;
+        self.catch_up()?;
         let is_ready = wait_until(PHASE_TIME, || Ok(self.is_ready()? || self.observe(BRIEF).map(|()| self.server.is_down())?))?;
         if !is_ready || self.server.is_down() {
             return Ok(false);

@@ -53,6 +53,16 @@ fn make_directory(path: &Path) -> Result<()> {
     DirBuilder::new().recursive(true).mode(0o700).create(path).at(path)
 }
 
+/// How much room a file or a directory takes on a device.
+fn size_on(device: u64, path: &Path) -> Result<u64> {
+    let Some(found) = fs::symlink_metadata(path).if_present(path)?.filter(|found| found.dev() == device) else { return Ok(0) };
+    if found.is_dir() {
+        files::names(path)?.iter().map(|name| size_on(device, &path.join(name))).sum()
+    } else {
+        Ok(found.blocks() * 512)
+    }
+}
+
 fn relink(link: &Path, target: &Path) -> Result<()> {
     files::remove(link)?;
     symlink(target, link).at(link)?;
@@ -62,12 +72,12 @@ fn relink(link: &Path, target: &Path) -> Result<()> {
 impl Order {
     pub(super) fn copy(&self) -> Result<()> {
         let (instance, floor) = (&self.instance, self.job.floor);
+        let (volumes, new) = (self.prepare_volumes()?, files::with_suffix(&instance.datadir, NEW));
         self.stop_server()?;
         let data = StateFile::open(instance)?.get().data;
         if data == Data::Intact {
             self.keep_discarded_commits()?;
         }
-        let (volumes, new) = (self.prepare_volumes()?, files::with_suffix(&instance.datadir, NEW));
         if let Err(error) = self.fetch(&volumes, &new) {
             // Half a copy would only fill the disk until the next attempt.
             self.remove_copies(&volumes, NEW)?;
@@ -123,13 +133,16 @@ impl Order {
             needs.entry(fs::metadata(&place).at(&place)?.dev()).or_insert((place, 2 * RESERVE)).1 += tablespace.size;
         }
         self.remove_copies(&volumes, NEW)?;
-        self.remove_copies(&volumes, OLD)?;
-        for (path, needed) in needs.into_values() {
-            if files::free_space(&path)? < needed {
+        let old_copies = volumes.iter().map(|volume| volume.location.join(OLD)).chain([old_copy(&self.instance)]);
+        let old_copies: Vec<PathBuf> = old_copies.collect();
+        for (device, (path, needed)) in needs {
+            let reclaimed: u64 = old_copies.iter().map(|old| size_on(device, old)).sum::<Result<_>>()?;
+            if files::free_space(&path)? + reclaimed < needed {
                 // A rounded figure keeps the message the same while the database grows.
                 return Err(Error::NoRoom { path, needed_mb: (needed >> 20).next_multiple_of(100) });
             }
         }
+        self.remove_copies(&volumes, OLD)?;
         Ok(volumes)
     }
 

@@ -24,7 +24,7 @@ use crate::rule::position::Position;
 use crate::server::processes;
 use crate::server::sql::Connection;
 use crate::server::wal::{Wal, WalFile};
-use crate::state_file::{State, StateFile};
+use crate::state_file::{Data, State, StateFile};
 use crate::{NAME, files};
 
 /// With this argument and the path of an [`Order`], the agent's program is the repair.
@@ -128,7 +128,10 @@ pub(crate) fn run(order: &str) -> Result<()> {
         Method::Rewind => order.rewind(),
         Method::Copy => order.copy(),
     };
-    result.or_else(|error| files::replace(&order.instance.run_path(FAILURE), error.to_string()))
+    let Err(error) = result else { return Ok(()) };
+    files::replace(&order.instance.run_path(FAILURE), error.to_string())?;
+    // A copy that was only asked for must not keep an intact replica from following.
+    order.update(|state| state.wants_copy &= state.data != Data::Intact)
 }
 
 /// Where repairs keep the WAL of the commits that they discard.

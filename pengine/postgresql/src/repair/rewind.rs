@@ -11,7 +11,7 @@ use crate::program::output;
 use crate::rule::position::Lsn;
 use crate::server::control::{Control, Phase};
 use crate::server::processes;
-use crate::server::status::{Server, source};
+use crate::server::status::Server;
 use crate::server::wal::Wal;
 use crate::state_file::Data;
 
@@ -36,17 +36,13 @@ impl Order {
             .args(["--source-server", &self.primary.0]);
         output(&mut command, Duration::MAX)?;
 
-        // pg_rewind succeeds if it has found nothing to do, and also if WAL is missing that the server will need.
+        // pg_rewind also succeeds if WAL is missing that the server will need. The next monitor compares this place with the primary's WAL.
         let wal = Wal::open(instance)?;
         let (mut resume, history) = (self.recovery_begin()?, wal.history()?);
         wal.read(&history, resume, |record| {
             resume = record.end;
             true
         })?;
-        let primary = source(instance, &self.primary, ANSWER_TIME)?;
-        if history.end.timeline != primary.history.end.timeline || resume < primary.oldest {
-            return Err(Error::Gap(resume));
-        }
         self.update(|state| state.data = Data::Rewound { floor, timeline: history.end.timeline, resume })
     }
 
@@ -56,7 +52,7 @@ impl Order {
         wait_until(Duration::MAX, || match Server::observe(&self.instance, ANSWER_TIME)? {
             Server::Down | Server::Frozen => Err(processes::ended(&self.instance)),
             Server::Answering(status) => Ok(status.lsn >= Some(end) || status.is_paused),
-            Server::Refusing(_) => Ok(Control::read(&self.instance)?.phase == Phase::Standby
+            Server::Recovering | Server::Refusing(_) => Ok(Control::read(&self.instance)?.phase == Phase::Standby
                 && standby_since.get_or_insert_with(Moment::now).elapsed() > ANSWER_TIME),
         })
         .map(drop)

@@ -53,7 +53,8 @@ impl Voter {
     }
 
     fn supports(&self, claim: &Claim) -> bool {
-        self.membership.system == claim.membership.system && self.ballot.is_some_and(|ballot| ballot <= claim.position)
+        // An instance enters a new era only by following, where its data is compared with the primary's first.
+        self.membership.is_related_to(&claim.membership) && self.ballot.is_some_and(|ballot| ballot <= claim.position)
     }
 }
 

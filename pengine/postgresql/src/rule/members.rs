@@ -25,6 +25,8 @@ pub struct Membership {
     pub system: u64,
     /// The members. During a change, the old ones come first. An instance that knows of no database has no set.
     pub sets: Vec<Members>,
+    /// The node that has begun the era. Two nodes may go on alone without knowing of each other.
+    pub founder: String,
 }
 
 /// What a primary does next in a change.
@@ -71,7 +73,7 @@ impl Membership {
     /// Whether both belong to the same database, and to the same era of it.
     #[must_use]
     pub fn is_related_to(&self, other: &Self) -> bool {
-        (self.system, self.era) == (other.system, other.era)
+        (self.system, self.era, &self.founder) == (other.system, other.era, &other.founder)
     }
 
     /// The first announcement of a new primary. A claim keeps the old stamp, or an abandoned one could outrank a later change.
@@ -98,7 +100,11 @@ impl Membership {
     /// The announcement after the command to go on alone.
     #[must_use]
     pub fn alone(&self, node: &str) -> Self {
-        Self { era: self.era.saturating_add(1), ..self.announcing(vec![Members::from([node.to_owned()])]) }
+        Self {
+            era: self.era.saturating_add(1),
+            founder: node.to_owned(),
+            ..self.announcing(vec![Members::from([node.to_owned()])])
+        }
     }
 
     /// The next step of the present change, if it is due.
@@ -115,7 +121,7 @@ impl Membership {
     }
 
     fn announcing(&self, sets: Vec<Members>) -> Self {
-        Self { serial: self.serial.saturating_add(1), sets, ..*self }
+        Self { serial: self.serial.saturating_add(1), sets, ..self.clone() }
     }
 }
 

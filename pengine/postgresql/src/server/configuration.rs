@@ -109,6 +109,10 @@ impl<'a> Configuration<'a> {
         Ok(draft)
     }
 
+    pub(crate) fn path(&self) -> &Path {
+        &self.path
+    }
+
     pub(crate) fn is_for(&self, role: Role<'_>) -> Result<bool> {
         Ok(fs::read_to_string(&self.path).if_present(&self.path)? == Some(text(self.instance, role)))
     }

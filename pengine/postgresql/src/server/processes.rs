@@ -2,6 +2,7 @@
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{Read as _, Seek as _, SeekFrom};
+use std::os::unix::fs::MetadataExt as _;
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -20,6 +21,7 @@ use crate::instance::Instance;
 const REACTION_TIME: Duration = Duration::from_secs(2);
 /// How long a primary that has written its last checkpoint may wait for its replicas and its archive. A frozen replica never answers.
 const LAST_WORDS_TIME: Duration = Duration::from_secs(2);
+const LAUNCHED_IN: &str = "launched-in";
 /// How much of the log's end may have the cause of an exit.
 const LOG_TAIL: u64 = 16 << 10;
 
@@ -32,24 +34,36 @@ pub(crate) struct Postmaster {
     pub(crate) socket: String,
     /// It has begun its recovery, or is further. Before that, it would miss a request for a promotion.
     pub(crate) is_set_up: bool,
+    /// It accepts sessions.
+    pub(crate) is_ready: bool,
 }
 
 /// Tells the server's processes from others. After a boot, the number in a PID file may belong to any program.
 struct Owner {
     datadir: PathBuf,
+    /// The device and inode of the directory in which the server was started. Somebody may have moved it since.
+    launched_in: Option<String>,
+}
+
+fn identity_of(directory: &Path) -> std::io::Result<String> {
+    fs::metadata(directory).map(|found| format!("{} {}", found.dev(), found.ino()))
 }
 
 impl Owner {
     fn of(instance: &Instance) -> Result<Self> {
-        let datadir = fs::canonicalize(&instance.datadir).if_present(&instance.datadir)?;
-        Ok(Self { datadir: datadir.unwrap_or_else(|| instance.datadir.clone()) })
+        // A stop must also work if the directory can't be reached any more.
+        let datadir = fs::canonicalize(&instance.datadir).unwrap_or_else(|_| instance.datadir.clone());
+        let path = instance.run_path(LAUNCHED_IN);
+        Ok(Self { datadir, launched_in: fs::read_to_string(&path).if_present(&path)? })
     }
 
     /// A process that can't be looked at has ended, or belongs to another user.
     fn owns(&self, pid: Pid) -> bool {
         let process = PathBuf::from(format!("/proc/{}", pid.as_raw_nonzero()));
         let is_here = |path: PathBuf| Path::new(path.to_string_lossy().trim_end_matches(" (deleted)")) == self.datadir;
-        fs::read_link(process.join("cwd")).is_ok_and(is_here)
+        let directory = process.join("cwd");
+        let is_moved = || identity_of(&directory).is_ok_and(|identity| self.launched_in == Some(identity));
+        (fs::read_link(&directory).is_ok_and(is_here) || is_moved())
             && fs::read_to_string(process.join("comm")).is_ok_and(|name| ["postgres", "postmaster"].contains(&name.trim()))
     }
 
@@ -74,7 +88,13 @@ impl Postmaster {
         let line = |number: usize| text.lines().nth(number).unwrap_or_default().trim().to_owned();
         let owner = Owner::of(instance)?;
         let pid = line(0).parse().ok().filter(|&pid| pid > 0).and_then(Pid::from_raw).filter(|&pid| owner.owns(pid));
-        Ok(pid.map(|pid| Self { pid, port: line(3), socket: line(4), is_set_up: !line(7).is_empty() }))
+        Ok(pid.map(|pid| Self {
+            pid,
+            port: line(3),
+            socket: line(4),
+            is_set_up: !line(7).is_empty(),
+            is_ready: line(7) == "ready",
+        }))
     }
 
     pub(crate) fn reload(&self) -> Result<()> {
@@ -97,6 +117,7 @@ pub(crate) fn any_runs(instance: &Instance) -> Result<bool> {
 /// Starts a server, and returns when it can be found by its PID file. None of its processes may run.
 pub(crate) fn launch(instance: &Instance, command: &mut Command) -> Result<()> {
     files::remove(&instance.pid_file())?;
+    files::replace(&instance.run_path(LAUNCHED_IN), identity_of(&instance.datadir).at(&instance.datadir)?)?;
     let path = &instance.logfile;
     let log = OpenOptions::new().append(true).create(true).open(path).at(path)?;
     // The daemon kills the process group of a cancelled monitor.
@@ -136,7 +157,10 @@ pub(crate) fn stop(instance: &Instance, grace: Duration, deadline: Moment) -> Re
         left.iter().try_for_each(|&pid| send(pid, Signal::KILL))?;
         Ok(left.is_empty())
     })?;
-    if left.is_empty() { Ok(()) } else { Err(Error::Unstoppable(left.iter().map(|pid| pid.as_raw_nonzero().get()).collect())) }
+    if !left.is_empty() {
+        return Err(Error::Unstoppable(left.iter().map(|pid| pid.as_raw_nonzero().get()).collect()));
+    }
+    files::remove(&instance.run_path(LAUNCHED_IN))
 }
 
 /// The error for a server that has ended, with the cause from its log.

@@ -63,6 +63,11 @@ impl Connection {
         ])
     }
 
+    /// The same for the commands of the replication protocol.
+    pub(crate) fn for_replication(&self) -> Self {
+        Self(format!("{} replication=true", self.0))
+    }
+
     /// Runs statements, and returns what they print.
     pub(crate) fn run(&self, instance: &Instance, script: &str, patience: Duration) -> Result<String> {
         let mut psql = instance.command("psql");

@@ -8,10 +8,8 @@ use serde::Deserialize;
 use super::archive::Archiver;
 use super::processes::Postmaster;
 use super::sql::Connection;
-use super::wal::WalFile;
 use crate::error::{Error, Result};
 use crate::instance::Instance;
-use crate::rule::following::Source;
 use crate::rule::history::{History, parse_forks};
 use crate::rule::position::{Lsn, Position, Timeline};
 
@@ -20,6 +18,7 @@ const STATUS: &str = "select
     case when pg_is_in_recovery() then pg_last_wal_replay_lsn() else pg_current_wal_flush_lsn() end - '0/0' as lsn,
     case when pg_is_in_recovery() then pg_get_wal_replay_pause_state() <> 'not paused' else false end as is_paused,
     (select status from pg_stat_wal_receiver) as receiver,
+    current_setting('config_file') as configuration,
     current_setting('primary_conninfo') as connection,
     current_setting('synchronous_standby_names') as standby_names,
     current_setting('archive_mode') <> 'off' as is_archiving,
@@ -36,15 +35,6 @@ const STATUS: &str = "select
             last_failed_wal as failed_file
         from pg_stat_archiver) archiver) as archiver";
 
-const SOURCE: &str = "select
-    ('x' || timeline)::bit(32)::bigint as timeline,
-    pg_current_wal_flush_lsn() - '0/0' as lsn,
-    encode(pg_read_binary_file('pg_wal/' || timeline || '.history', 0, 100000000, true), 'escape') as history,
-    pg_size_bytes(current_setting('wal_segment_size')) as segment_size,
-    (select name from pg_ls_dir('pg_wal', true, false) name where name ~ '^[0-9A-F]{24}$'
-        order by substr(name, 9) collate \"C\" limit 1) as oldest
-    from left(pg_walfile_name(pg_current_wal_lsn()), 8) timeline";
-
 const TABLESPACES: &str = "select coalesce(json_agg(tablespace), '[]') as tablespaces from (
     select oid::bigint, pg_tablespace_location(oid) as location, pg_tablespace_size(oid) as size from pg_tablespace) tablespace";
 
@@ -57,6 +47,7 @@ pub(crate) struct Status {
     pub(crate) is_paused: bool,
     /// The state of the WAL receiver, if there is one.
     pub(crate) receiver: Option<String>,
+    pub(crate) configuration: PathBuf,
     pub(crate) connection: String,
     pub(crate) standby_names: String,
     pub(crate) is_archiving: bool,
@@ -82,8 +73,10 @@ pub(crate) struct Replica {
 #[derive(Debug)]
 pub(crate) enum Server {
     Down,
-    /// It runs, and turns sessions away. A standby does so until it is consistent, and also while the primary has a transaction with
-    /// very many subtransactions. It can vote and be promoted all the same.
+    /// It accepts no sessions yet. A standby doesn't until it is consistent, or while the primary has a transaction with very many
+    /// subtransactions. It can vote and be promoted all the same.
+    Recovering,
+    /// It accepts sessions, but not the agent's.
     Refusing(Error),
     /// It runs, and doesn't even refuse.
     Frozen,
@@ -93,6 +86,9 @@ pub(crate) enum Server {
 impl Server {
     pub(crate) fn observe(instance: &Instance, patience: Duration) -> Result<Self> {
         let Some(postmaster) = Postmaster::find(instance)? else { return Ok(Self::Down) };
+        if !postmaster.is_ready {
+            return Ok(Self::Recovering);
+        }
         if postmaster.socket.is_empty() {
             return Ok(Self::Refusing(Error::Refused("the server has no Unix socket")));
         }
@@ -113,22 +109,16 @@ impl Server {
     }
 }
 
-/// Asks a primary about its WAL.
-pub(crate) fn source(instance: &Instance, primary: &Connection, patience: Duration) -> Result<Source> {
-    #[derive(Deserialize)]
-    struct Answer {
-        timeline: Timeline,
-        lsn: Lsn,
-        history: Option<String>,
-        segment_size: u64,
-        oldest: String,
+/// Asks the primary of a timeline about its WAL. That takes no session, because commits that wait for this replica may have all of them.
+pub(crate) fn history_of(instance: &Instance, primary: &Connection, timeline: Timeline, patience: Duration) -> Result<History> {
+    let output = primary.for_replication().run(instance, &format!("IDENTIFY_SYSTEM;\nTIMELINE_HISTORY {timeline};"), patience)?;
+    let (identity, file) = output.split_once('\n').unwrap_or_default();
+    match (identity.split('|').collect::<Vec<_>>().as_slice(), file.split_once('|')) {
+        ([_, present, lsn, _], Some((_, text))) if *present == timeline.to_string() => {
+            Ok(History { forks: parse_forks(text)?, end: Position { timeline, lsn: lsn.parse()? } })
+        }
+        _ => Err(Error::OtherTimeline),
     }
-    let answer: Answer = primary.ask(instance, SOURCE, patience)?;
-    let Some(WalFile::Segment(oldest)) = WalFile::named(&answer.oldest, answer.segment_size) else {
-        return Err(Error::Refused("the primary has no WAL segment"));
-    };
-    let forks = parse_forks(&answer.history.unwrap_or_default())?;
-    Ok(Source { history: History { forks, end: Position { timeline: answer.timeline, lsn: answer.lsn } }, oldest: oldest.lsn })
 }
 
 /// A tablespace of a primary. The two in the data directory have an empty location.

@@ -46,6 +46,13 @@ impl WalFile {
     }
 }
 
+/// Where the oldest segment begins.
+pub(crate) fn oldest(instance: &Instance, segment_size: u64) -> Result<Lsn> {
+    let begin =
+        |name: &String| if let WalFile::Segment(begin) = WalFile::named(name, segment_size)? { Some(begin.lsn) } else { None };
+    Ok(files::names(&instance.wal_directory())?.iter().filter_map(begin).min().unwrap_or_default())
+}
+
 /// The files as they were when it was opened.
 #[derive(Debug)]
 pub(crate) struct Wal {

@@ -29,7 +29,7 @@ import sys
 sys.path.append({__file__.rsplit("/", 2)[0]!r})
 from rig.postgresql import NEEDS, NOT_UNDER_PACEMAKER, config
 from weather.database import Storm
-NODES, TOKEN, SECONDS, CONFIG = {count}, 2, {40 + 10 * count}, config({count})
+NODES, TOKEN, SECONDS, CONFIG = {count}, 3, {40 + 10 * count}, config({count})
 def steps(c):
     Storm(c, {seed}).play()
 """

@@ -223,8 +223,10 @@ impl<'a> Database<'a> {
                 return Err(incomplete(steering.problem_text(issue)));
             }
         }
-        let unfit = verdict.issues().iter().find(|issue| {
-            matches!(&issue.what, IssueKind::UnfitReplica { resource, node } if resource == id && is_awaited(node.as_str()))
+        let unfit = verdict.issues().iter().filter(|issue| issue.subject() == id).find(|issue| match &issue.what {
+            IssueKind::UnfitReplica { node, .. } => is_awaited(node),
+            IssueKind::NoCandidate { outdated, .. } => outdated.iter().any(|node| is_awaited(node)),
+            _ => false,
         });
         let active =
             members.iter().filter(|member| self.instances(&status).any(|found| found.node.as_deref() == Some(member.name)));
@@ -232,9 +234,8 @@ impl<'a> Database<'a> {
         for (member, facts) in self.inspect(active.copied())? {
             if let Some(failure) = facts.repair_failure {
                 let node = member.name;
-                return Err(incomplete(format_args!(
-                    "the copy on {node} has failed: {failure}\nThe agent keeps trying, with growing pauses"
-                )));
+                let next = if facts.wants_copy { "The agent keeps trying" } else { "The instance goes on with its present data" };
+                return Err(incomplete(format_args!("the copy on {node} has failed: {failure}\n{next}")));
             }
             copying = copying.or(facts.wants_copy.then(|| format!("{} is getting its copy", member.name)));
         }
