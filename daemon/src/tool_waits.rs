@@ -57,8 +57,18 @@ impl ToolWaits {
     }
 }
 
-/// The record that a process has in its environment. None if it has ended, or no agent has started it.
+/// The record of the agent that has started a process. None if the process has ended, or belongs to no agent. `sudo` and `env -i` clear
+/// the environment, but one of the ancestors still has it.
 fn record_of(process: i32) -> Option<PathBuf> {
+    std::iter::successors(Some(process), |&process| parent_of(process)).find_map(record_in_environment)
+}
+
+fn parent_of(process: i32) -> Option<i32> {
+    let status = std::fs::read_to_string(format!("/proc/{process}/status")).ok()?;
+    status.lines().find_map(|line| line.strip_prefix("PPid:"))?.trim().parse().ok()
+}
+
+fn record_in_environment(process: i32) -> Option<PathBuf> {
     let variables = std::fs::read(format!("/proc/{process}/environ")).ok()?;
     let mut variables = variables.split(|&byte| byte == 0);
     let record = variables.find_map(|variable| variable.strip_prefix(CALL_VARIABLE.as_bytes())?.strip_prefix(b"="))?;

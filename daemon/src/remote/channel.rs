@@ -148,7 +148,8 @@ impl Channel {
                 ));
             }
         }
-        Ok((channel, Greeting { run, start_state, is_ours: welcome.attr(protocol::TAKES_EXITS).is_some() }))
+        let [is_ours, lacks_sbd] = [protocol::TAKES_EXITS, protocol::LACKS_SBD].map(|name| welcome.attr(name).is_some());
+        Ok((channel, Greeting { run, start_state, is_ours, lacks_sbd }))
     }
 
     /// A text that the first host has left with this run of the remote daemon.

@@ -14,6 +14,7 @@ use crate::node::NodeEvent;
 use crate::observability::{Notifier, Signal, Signals};
 use crate::remote::message::Element;
 use crate::remote::protocol::{self, name, op};
+use crate::sbd::Sbd;
 
 /// The results of requests that fail, which are error numbers of Linux.
 const UNKNOWN_RESOURCE: i64 = -19;
@@ -25,6 +26,12 @@ const IN_PROGRESS: i64 = -115;
 const PATIENCE: Duration = Duration::from_secs(20);
 /// The same in a container. That is being stopped anyway, and its replacement waits.
 const CONTAINER_PATIENCE: Duration = Duration::from_secs(4);
+
+/// An sbd that can't be examined is nothing to rely on.
+fn lacks_sbd() -> bool {
+    let sbd = Sbd::find().inspect_err(|error| warn!("can't examine sbd, so fence_sbd can't fence this node: {error}"));
+    !matches!(sbd, Ok(Some(Sbd::WithDisks(_))))
+}
 
 /// How far the daemon has come with its shutdown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -139,6 +146,7 @@ impl Service {
                 let reply = reply.with(name::OP, op::REGISTER).with("lrmd_clientid", self.requests);
                 let reply =
                     reply.with("lrmd_protocol_version", protocol::VERSION).with("uptime", self.started.elapsed().as_secs());
+                let reply = reply.with_optional(protocol::LACKS_SBD, lacks_sbd().then_some(true));
                 reply.with(protocol::TAKES_EXITS, true).with_optional(name::START_STATE, self.start_state.as_ref())
             }
             op::ADD_RESOURCE => match protocol::agent_in(arguments) {

@@ -17,7 +17,7 @@ use super::settings::ExecutorSettings;
 use crate::core::{ASK_AUTOMATIC, Agent, AgentAction, AgentCall, AgentMetadata, CallEnd, IS_AUTOMATIC, WATCHDOG_AGENT, lists};
 use options::{Device, OFF};
 
-/// How long a fencing waits for the status of its own node, in milliseconds.
+/// How long the likely winner of a race waits for its own status, in milliseconds. That is half of the loser's delay.
 const OWN_STATUS_MS: u32 = 5_000;
 
 pub(super) async fn run(
@@ -52,11 +52,12 @@ pub(super) async fn run(
         // A device is started when it can be reached.
         "start" => device_call.act("monitor").await,
         "on" => device_call.unfence().await,
-        "off" | "reboot" if device_call.is_caller_cut_off().await => {
-            CallOutcome::exited(ocf_status::FAILED, "this node has lost its own access to the storage, so it was fenced first")
-        }
-        // A device that can't reboot a node can cut it off from something, which is enough.
-        "reboot" if device_call.lacks("reboot") => device_call.act("off").await,
+        action @ ("off" | "reboot") => match device_call.reason_to_yield().await {
+            Some(reason) => CallOutcome::exited(ocf_status::FAILED, reason),
+            // A device that can't reboot a node can cut it off from something, which is enough.
+            None if action == "reboot" && device_call.lacks("reboot") => device_call.act("off").await,
+            None => device_call.act(action).await,
+        },
         "list" => device_call.list().await,
         // An agent without this action may refuse it with the exit status that means "off".
         "status" if call.parameters.contains_key(AgentCall::INQUIRY) && device_call.lacks("status") => answer(""),
@@ -167,20 +168,29 @@ impl DeviceCall<'_> {
         answer(port)
     }
 
-    /// Whether the device says that the calling node is fenced. If it can't tell in time, the fencing goes on.
-    async fn is_caller_cut_off(&self) -> bool {
-        let (Some(port), Some(user)) = (self.parameter(AgentCall::OWN_PORT), self.parameter(AgentCall::USER)) else {
-            return false;
-        };
+    /// Why the calling node must not cut the target off (STON-48). A node that has waited has lost the race if the target still runs, so it
+    /// needs the device's word that it has its own access. The other node must not lose its lead to a slow device.
+    async fn reason_to_yield(&self) -> Option<&'static str> {
+        let (port, user) = (self.parameter(AgentCall::OWN_PORT)?, self.parameter(AgentCall::USER)?);
         if self.lacks("status") {
-            return false;
+            return None;
         }
-        let mut call = AgentCall { timeout_ms: OWN_STATUS_MS, ..self.call.clone() };
-        call.parameters.remove("pcmk_status_timeout");
+        let has_waited = self.parameter(AgentCall::HAS_WAITED).is_some();
+        let mut call = self.call.clone();
+        if !has_waited {
+            call.timeout_ms = OWN_STATUS_MS;
+            call.parameters.remove("pcmk_status_timeout");
+        }
         call.parameters
             .extend([(AgentCall::TARGET, user), (AgentCall::TARGET_PORT, port)].map(|(name, value)| (name.into(), value.into())));
         let status = DeviceCall { call: &call, ..*self }.act("status").await;
-        (status.end, status.exit_status) == (CallEnd::Exited, ocf_status::NOT_RUNNING)
+        match (status.end, status.exit_status) {
+            (CallEnd::Exited, ocf_status::FINE) => None,
+            (CallEnd::Exited, ocf_status::NOT_RUNNING) => {
+                Some("this node has lost its own access to the storage, so it was fenced first")
+            }
+            _ => has_waited.then_some("the device doesn't tell this node's own status, so this node may have been fenced first"),
+        }
     }
 
     /// The agents for SCSI reservations answer "on" if any of their disks has the target's key. A fencing may have been interrupted

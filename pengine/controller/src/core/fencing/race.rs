@@ -21,7 +21,7 @@ pub(super) fn delay_ms(context: &mut Context, setup: &FenceSetup, target: &str) 
 }
 
 /// None unless the target may be fencing this node right now, and is the one that should survive.
-fn delay_of_loser(context: &Context, setup: &FenceSetup, target: &str) -> Option<u64> {
+pub(super) fn delay_of_loser(context: &Context, setup: &FenceSetup, target: &str) -> Option<u64> {
     let (Some(corosync), [own]) = (context.members.corosync(), &context.members.online().members[..]) else { return None };
     let both_may_fence = !corosync.has_exclusive_quorum || context.document.has_quorum_policy(&["ignore"]);
     // A node that corosync still reaches is on no other side, and one that is known to be down fences nobody.

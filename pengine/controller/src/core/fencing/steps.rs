@@ -175,6 +175,10 @@ fn begin_step(context: &mut Context, fencing: &mut Fencing, step: &Step, devices
     let mut call = device::call(&used, &fencing.record.target, &caller, action, fencing_timeout_ms(context, fencing));
     if is_strike && let Some(port) = own_port_to_check(context, id, &caller, &fencing.record.target, devices) {
         call.parameters.insert(AgentCall::OWN_PORT.to_owned(), port);
+        let has_device_delay = used.delay.fixed_ms > 0 || used.delay.random_ms > 0;
+        if has_device_delay || super::race::delay_of_loser(context, devices, &fencing.record.target).is_some() {
+            call.parameters.insert(AgentCall::HAS_WAITED.to_owned(), "true".to_owned());
+        }
     }
     match step {
         Step::SwitchOn(_) => drop(call.parameters.insert(AgentCall::AFTER_OFF.to_owned(), "true".to_owned())),

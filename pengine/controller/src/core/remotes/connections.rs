@@ -88,7 +88,7 @@ pub(super) fn reconnect_by_probe(context: &mut Context, node: &str, host: String
     let Some(guest) = context.remote(node) else { return };
     let (run, launcher) = (guest.run().map(str::to_owned), guest.launcher().map(str::to_owned));
     context.change_state(StateChange::HistoriesRemoved { node: host.clone(), names: vec![node.to_owned()] });
-    context.change_remote(node, RemoteChange::Connected { host, run, launcher });
+    context.change_remote(node, RemoteChange::Connected { host, run, launcher, lacks_sbd: false });
 }
 
 /// Draws the consequences of a result that is about to be recorded.
@@ -148,7 +148,10 @@ fn set_host(context: &mut Context, operation: &Operation, greeting: Option<&Gree
     let known = context.remote(node).and_then(|remote| remote.run());
     let run = greeting.map(|greeting| greeting.run.as_str()).or(known).map(str::to_owned);
     let (host, launcher) = (operation.node.clone(), operation.launcher().map(str::to_owned));
-    context.change_remote(node, RemoteChange::Connected { host, run, launcher });
+    let lacked_sbd = context.remote(node).is_some_and(|remote| remote.lacks_sbd());
+    // No device fences a guest.
+    let lacks_sbd = launcher.is_none() && greeting.map_or(lacked_sbd, |greeting| greeting.lacks_sbd);
+    context.change_remote(node, RemoteChange::Connected { host, run, launcher, lacks_sbd });
     if let Some(greeting) = greeting {
         context.change_remote(node, RemoteChange::OwnDaemon(greeting.is_ours));
     }
