@@ -189,6 +189,27 @@ fn a_replica_that_stays_unfit_is_a_problem() {
     expect(&cluster, "status", 0, "on b can't take over\n      why: copying");
 }
 
+/// NODE-88
+#[test]
+fn a_primary_needs_the_majority_that_its_agent_names() {
+    let cluster = cluster(
+        "node c\nprimitive db ocf:pacemaker:Stateful op monitor interval=10s op monitor interval=11s role=Promoted\n\
+         clone dbs db meta promotable=true\nlocation home dbs role=Promoted 100: a",
+    );
+    expect(&cluster, "node standby c --wait", 0, "");
+    assert!(!cluster.text("node standby b --dry-run").contains("no primary"));
+    expect(&cluster, "node attribute set a 'db-voters=a b c' --lifetime=reboot --wait", 0, "");
+    expect(&cluster, "node attribute set b 'db-voters=a b c' --lifetime=reboot --wait", 0, "");
+    expect(&cluster, "status", 0, "no replica of db can take over now");
+    expect(&cluster, "node standby b --dry-run", 0, "db is left with no primary");
+    expect(&cluster, "audit --live", 1, "no primary");
+    expect(&cluster, "node online c --wait", 0, "");
+    assert!(!cluster.text("status").contains("no replica"));
+    assert!(!cluster.text("node standby b --dry-run").contains("no primary"));
+    expect(&cluster, "node attribute set a db-outage=waiting --lifetime=reboot", 0, "");
+    expect(&cluster, "status --nagios", 2, "the primary of db on a can't serve its clients: waiting");
+}
+
 #[test]
 fn an_interruption_that_waits_for_fencing_is_refused() {
     let cluster = Cluster::of(&format!(

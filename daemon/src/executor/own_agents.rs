@@ -1,10 +1,9 @@
 //! The agents that come with the daemon: two for a first run and for tests, one for the lock manager, and one for PostgreSQL.
 
-use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::{fs, io};
 
-use pengine_host::files::{NewFile, replace_by_link};
+use pengine_host::files::{NewFile, ensure_symlink};
 
 /// Their names and texts, for the provider `pengine`.
 const AGENTS: [(&str, &str); 3] = [
@@ -38,9 +37,5 @@ pub fn write_own_agents(root: &Path) -> io::Result<()> {
 
 /// Adds the agent for PostgreSQL below such a root. It is the program `pengined` under another name.
 pub(crate) fn link_postgresql_agent(root: &Path, program: &Path) -> io::Result<()> {
-    let path = root.join("resource.d").join("pengine").join(pengine_postgresql::NAME);
-    if fs::read_link(&path).is_ok_and(|present| present == program) {
-        return Ok(());
-    }
-    replace_by_link(&path, |draft| symlink(program, draft))
+    ensure_symlink(program, &root.join("resource.d").join("pengine").join(pengine_postgresql::NAME))
 }

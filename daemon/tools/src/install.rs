@@ -1,8 +1,9 @@
 //! The folder with links to the tools, for agents.
 
-use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::{env, fs, io};
+
+use pengine_host::files::ensure_symlink;
 
 use super::{DLM_HELPER, TOOLS};
 
@@ -21,25 +22,19 @@ pub fn install(folder: &Path) -> io::Result<()> {
     fs::create_dir_all(folder)?;
     let program = env::current_exe()?;
     for name in TOOLS.iter().map(|(name, _)| *name).chain([DLM_HELPER]) {
-        link(&program, &folder.join(name))?;
+        ensure_symlink(&program, &folder.join(name))?;
     }
     for name in SYSTEM_PROGRAMS {
-        link(&Path::new(SYSTEM_FOLDER).join(name), &folder.join(name))?;
+        ensure_symlink(&Path::new(SYSTEM_FOLDER).join(name), &folder.join(name))?;
     }
     Ok(())
-}
-
-/// Creates a link. A present one is replaced in one step, because agents may be using it.
-pub(super) fn link(target: &Path, path: &Path) -> io::Result<()> {
-    if fs::read_link(path).is_ok_and(|present| present == target) {
-        return Ok(());
-    }
-    pengine_host::files::replace_by_link(path, |draft| symlink(target, draft))
 }
 
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use std::os::unix::fs::symlink;
+
     use super::*;
 
     #[test]

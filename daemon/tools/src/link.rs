@@ -5,8 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::Parser;
+use pengine_host::files::ensure_symlink;
 
-use super::install::link;
 use super::session::{Session, ToolError};
 use super::{Tool, daemons, names};
 
@@ -70,7 +70,7 @@ impl Tool for LinkTools {
         let program =
             std::env::current_exe().map_err(|error| ToolError::failed(format_args!("can't find this program: {error}")))?;
         of_daemons.iter().try_for_each(|folder| fs::create_dir_all(folder).map_err(|error| failed(folder, error)))?;
-        paths.iter().try_for_each(|path| link(&program, path).map_err(|error| failed(path, error)))?;
+        paths.iter().try_for_each(|path| ensure_symlink(&program, path).map_err(|error| failed(path, error)))?;
         Ok(format!("{} links are made for {}\n", paths.len(), self.folder.display()))
     }
 }

@@ -22,6 +22,8 @@ pub enum Error {
     Damaged(PathBuf),
     #[error("{program} has failed: {message}")]
     Program { program: String, message: String },
+    #[error("PostgreSQL could not start with these settings: {0}")]
+    Unstartable(String),
     #[error("{0} has not answered in time")]
     Timeout(String),
     #[error("an answer can't be read: {0}")]

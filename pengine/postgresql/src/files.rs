@@ -1,10 +1,10 @@
 //! Files that must be whole after a kill or a power loss.
 
 use std::ffi::OsString;
-use std::fs::{self, File, OpenOptions};
-use std::io::Write as _;
-use std::os::unix::fs::OpenOptionsExt as _;
+use std::fs::{self, File};
 use std::path::{Path, PathBuf};
+
+use pengine_host::files::{Durability, NewFile};
 
 use crate::error::{AtPath, Result};
 
@@ -17,10 +17,7 @@ pub(crate) fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
 
 /// Replaces a file in one step, and syncs it. Only its owner may read it.
 pub(crate) fn replace(path: &Path, content: impl AsRef<[u8]>) -> Result<()> {
-    let draft = with_suffix(path, "draft");
-    let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&draft).at(&draft)?;
-    file.write_all(content.as_ref()).and_then(|()| file.sync_data()).at(&draft)?;
-    rename(&draft, path)
+    NewFile::with_mode(path, 0o600).and_then(|file| file.write_parts(&[content.as_ref()], Durability::Durable)).at(path)
 }
 
 /// Renames a file or a directory, and syncs that.

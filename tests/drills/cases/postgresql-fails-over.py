@@ -1,7 +1,8 @@
 """PostgreSQL fails over without losing a commit, and only a machine without power is fenced.
 
 Situation: the database is made as in the guide. The primary is switched over, crashes, freezes, and loses power.
-Right result: each time another replica takes over, with the address, and the former primary follows it.
+Right result: each time another replica takes over, with the address, and the former primary follows it. The status
+names a crash and a hang as failures.
 Rules: PG-1 to PG-9, NODE-74, NODE-87.
 """
 
@@ -43,6 +44,9 @@ def steps(c):
         database.await_redundancy()
         database.judge(f"after {name}")
         c.expect(f"{ADDRESS}/" in c.run(database.primary(), "ip address"), f"the address doesn't follow after {name}")
+        status = database.status()
+        c.expect(("monitor of db" in status) == (name != "a switchover"), f"the status after {name} is: {status}")
+        c.run(former, "pengine resource cleanup db --wait")
 
     former = database.primary()
     c.may_fence(former)

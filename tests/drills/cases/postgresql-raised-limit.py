@@ -1,13 +1,13 @@
 """A limit that is raised on one node, or on all, costs no replica.
 
 Situation: ALTER SYSTEM raises max_connections on the primary, which is restarted, and later loses power. Then the
-setting is raised and lowered for all nodes, and a wrong one is tried.
+setting is raised and lowered for all nodes, and wrong ones are tried.
 Right result: the replicas keep following, and the status names the difference. No running node is fenced.
 Rules: PG-10.
 """
 
 from rig import postgresql
-from rig.postgresql import Database, config
+from rig.postgresql import DATA, VERSION, Database, config
 
 NEEDS = postgresql.NEEDS
 NOT_UNDER_PACEMAKER = postgresql.NOT_UNDER_PACEMAKER
@@ -37,9 +37,22 @@ def steps(c):
     database.boot("n1")
     database.await_redundancy()
 
-    for wrong in ("max_connections=many", "no_such_setting=1", "hot_standby=off", "wal_level=minimal"):
-        status, output = c.attempt("n2", f"pengine postgresql set db {wrong}")
-        c.expect(status and "nothing was changed" in output, f"{wrong} is not refused: {output}")
+    for node in c.nodes:
+        database.sql(node, "alter system set work_mem = '8MB'")
+    refusals = {
+        "max_connections=many": "invalid value",
+        "no_such_setting=1": 'settings: unrecognized configuration parameter "no_such_setting"',
+        "hot_standby=off": "its own value",
+        "wal_level=minimal": "wal_level",
+        "work_mem=lots": "invalid value",
+        "shared_preload_libraries=misspelt": "misspelt",
+        "max_connections=2": "reserved_connections",
+        "shared_buffers=7TB": "shared memory",
+    }
+    for wrong, reason in refusals.items():
+        output = " ".join(c.attempt("n2", f"pengine postgresql set db {wrong}").output.split())
+        is_plain = reason in output and "trial.conf" not in output
+        c.expect("nothing was changed" in output and is_plain, f"{wrong} is not refused plainly: {output}")
     c.expect("No restart" in c.run("n2", "pengine postgresql set db work_mem=5MB"), "work_mem needs a restart")
     c.wait(lambda: all(database.sql(node, "show work_mem") == "5MB" for node in c.nodes), "work_mem is not set")
     for value in ("150", "60"):
@@ -49,3 +62,8 @@ def steps(c):
         found = database.sql(database.primary(), "show max_connections")
         c.expect(found == value, f"the primary has max_connections={found} instead of {value}")
     database.judge("after the restarts")
+
+    primary = database.primary()
+    c.run(primary, "pengine resource stop db-clone --wait && pengine configure delete db-clone db")
+    c.run(primary, f"cd /; rm -r {DATA}/standby.signal {DATA}.pengine; pg_ctlcluster {VERSION} main start")
+    database.judge("on a single server")

@@ -133,7 +133,12 @@ pub enum IssueKind {
         resource: String,
         node: String,
     },
-    /// The agent of a primary says that something is wrong, for example that commits wait.
+    /// The agent of a primary says that it can't serve, for example because commits wait for replicas.
+    BlockedPrimary {
+        resource: String,
+        node: String,
+    },
+    /// The agent of a primary says that something else is wrong, for example that its disk is nearly full.
     ImpairedPrimary {
         resource: String,
         node: String,
@@ -357,6 +362,7 @@ impl Issue {
             | Kind::NoFailover { resource, .. }
             | Kind::NoCandidate { resource, .. }
             | Kind::UnfitReplica { resource, .. }
+            | Kind::BlockedPrimary { resource, .. }
             | Kind::ImpairedPrimary { resource, .. }
             | Kind::AgentNote { resource, .. }
             | Kind::LaggingReplica { resource, .. }

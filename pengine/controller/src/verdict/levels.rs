@@ -23,6 +23,7 @@ impl Issue {
             | IssueKind::FailedFencing { .. }
             | IssueKind::NoFenceDevice { .. }
             | IssueKind::DamagedConfiguration
+            | IssueKind::BlockedPrimary { .. }
             | IssueKind::Failed { aftermath: Aftermath::Blocked | Aftermath::NotRecovered, .. }
             | IssueKind::Faulty { is_blocked: true, .. }
             | IssueKind::RepeatedActions { .. } => true,

@@ -59,6 +59,8 @@ impl Verdict {
             self.problems().filter(|issue| matches!(issue.what, IssueKind::Failed { aftermath: Aftermath::NotPromoted, .. }));
         let unpromoted = unpromoted.map(|issue| base_name(issue.subject())).filter(|name| placed.contains(name));
         kinds.extend(unpromoted.map(|name| (name, EffectKind::NoPrimary)));
+        let blocked = self.problems().filter(|issue| matches!(issue.what, IssueKind::BlockedPrimary { .. }));
+        kinds.extend(blocked.map(|issue| (issue.subject(), EffectKind::Down)));
         kinds.extend(self.not_working().into_iter().map(|name| (name, EffectKind::Down)));
         kinds.extend(on_lost_nodes(status));
         let lacks_quorum = self.issues.iter().any(|issue| issue.what == IssueKind::NoQuorum { is_ignored: false });

@@ -8,8 +8,9 @@ use pengine::{Cib, Settings, base_name};
 
 use super::{Aftermath, Issue, IssueKind, Remedy};
 
-/// The ends of the node attributes in which a program says what an instance needs, and what is only worth knowing about it. They begin
-/// with the id of the primitive.
+/// The ends of the node attributes in which a program says why a primary doesn't serve, what an instance needs, and what is only worth
+/// knowing about it. They begin with the id of the primitive.
+const OUTAGE: &str = "-outage";
 const REPAIR: &str = "-repair";
 const NOTE: &str = "-note";
 
@@ -35,6 +36,12 @@ pub(super) fn issues(redundancy: &Redundancy, status: &ClusterStatus) -> Vec<Iss
         let node = || own.node.clone();
         issues
             .extend(value(NOTE).map(|text| Issue::note(IssueKind::AgentNote { resource: resource(), node: node(), text }, None)));
+        if let Some(explanation) = value(OUTAGE).filter(|_| redundancy.nodes.get(&own.node) == Some(&Fitness::Primary)) {
+            issues.push(Issue {
+                explanation,
+                ..Issue::problem(IssueKind::BlockedPrimary { resource: resource(), node: node() }, None)
+            });
+        }
         let Some(explanation) = value(REPAIR) else { continue };
         unfit.remove(&own.node);
         catching_up.remove(&own.node);

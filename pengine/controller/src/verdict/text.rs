@@ -221,6 +221,7 @@ impl fmt::Display for IssueKind {
             Self::NoFailover { resource, .. } => format!("{resource} has no node to fail over to"),
             Self::NoCandidate { resource, .. } => format!("no replica of {resource} can take over now"),
             Self::UnfitReplica { resource, node } => format!("the replica of {resource} on {node} can't take over"),
+            Self::BlockedPrimary { resource, node } => format!("the primary of {resource} on {node} can't serve its clients"),
             Self::ImpairedPrimary { resource, node } => format!("the primary of {resource} on {node} needs attention"),
             Self::AgentNote { resource, node, text } => format!("{resource} on {node}: {text}"),
             Self::LaggingReplica { resource, node, bytes } => {

@@ -4,12 +4,29 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::record::Entry;
 use crate::cib::{ElementRef, Score};
-use crate::model::{NodeId, Resource, ResourceId, Role, SchedulerState, Task};
+use crate::model::{Cluster, NodeId, Resource, ResourceId, Role, SchedulerState, Task};
 use crate::place::promotion_score::agent_score;
 use crate::read::history::matching::base_name;
 
 /// How long a replica gets to catch up after a start or a change of the primary, in seconds, beyond the intervals of the monitors.
 const CATCH_UP_S: i64 = 60;
+
+/// The nodes of which a majority must have an active instance for a resource to have a primary that serves (NODE-88).
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Voters(Vec<String>);
+
+impl Voters {
+    /// None unless the agent of the primitive names them. Each instance does, so the loss of a node doesn't hide them.
+    pub(crate) fn of(cluster: &Cluster, primitive: &str) -> Option<Self> {
+        let name = format!("{primitive}-voters");
+        let names = cluster.node_order.iter().find_map(|&node| cluster[node].attribute(&name))?;
+        Some(Self(names.split_whitespace().map(str::to_owned).collect()))
+    }
+
+    pub(crate) fn have_majority(&self, is_active: impl Fn(&str) -> bool) -> bool {
+        2 * self.0.iter().filter(|node| is_active(node)).count() > self.0.len()
+    }
+}
 
 /// The primaries and replicas of a promotable resource.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,6 +39,8 @@ pub struct Redundancy {
     pub planned: usize,
     /// The time in which the monitors of all roles run once. A promotion score can be that old.
     pub(crate) score_age_ms: u32,
+    /// The replicas alone are too few to elect a primary.
+    lacks_voters: bool,
 }
 
 /// Whether a node could take over.
@@ -73,7 +92,22 @@ impl Redundancy {
     /// Whether nobody could take over from the only primary, although somebody is meant to.
     #[must_use]
     pub fn is_lost(&self) -> bool {
-        self.planned > 0 && self.those(Fitness::Primary).len() == 1 && self.those(Fitness::Candidate).is_empty()
+        self.has_single_primary() && self.successors() == 0
+    }
+
+    /// How many replicas could take over now.
+    #[must_use]
+    pub fn successors(&self) -> usize {
+        if self.lacks_voters { 0 } else { self.those(Fitness::Candidate).len() }
+    }
+
+    /// Whether no replica is up to date, whatever an election would need beside that.
+    pub(crate) fn lacks_candidate(&self) -> bool {
+        self.has_single_primary() && self.those(Fitness::Candidate).is_empty()
+    }
+
+    fn has_single_primary(&self) -> bool {
+        self.planned > 0 && self.those(Fitness::Primary).len() == 1
     }
 }
 
@@ -94,7 +128,13 @@ impl Replicas<'_, '_> {
         let nodes: BTreeMap<String, Fitness> = allowed.map(|(node, fitness)| (run[node].name.clone(), fitness)).collect();
         let places = nodes.values().filter(|&&fitness| fitness != Fitness::Reserve).count().min(self.instances.len());
         let resource = &run[self.first];
+        let has_replica = |node: &str| {
+            run.cluster.node_named(node).is_some_and(|node| {
+                matches!(self.fitness(node), Fitness::Candidate | Fitness::CatchingUp | Fitness::Unfit | Fitness::Reserve)
+            })
+        };
         Redundancy {
+            lacks_voters: Voters::of(&run.cluster, &resource.xml_id).is_some_and(|voters| !voters.have_majority(has_replica)),
             resource: resource.xml_id.clone(),
             nodes,
             planned: places.saturating_sub(1),

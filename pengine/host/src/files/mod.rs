@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 
 pub use error::ReadError;
 pub use gzip::GzipPacker;
-pub use new_file::{Durability, NewFile, folder_of, remove_drafts, replace_by_link};
+pub use new_file::{Durability, NewFile, ensure_symlink, folder_of, remove_drafts, replace_by_link};
 pub use packing::{Packing, pack_bzip2};
 pub use pengine::TextPart;
 

@@ -238,6 +238,18 @@ pub fn remove_drafts(folder: &Path) -> io::Result<()> {
     Ok(())
 }
 
+/// Makes a path a symbolic link to a target, unless it is one. A present file is replaced in one step, because a program may be using it.
+///
+/// # Errors
+///
+/// See [`replace_by_link`].
+pub fn ensure_symlink(target: &Path, path: &Path) -> io::Result<()> {
+    if fs::read_link(path).is_ok_and(|present| present == target) {
+        return Ok(());
+    }
+    replace_by_link(path, |draft| std::os::unix::fs::symlink(target, draft))
+}
+
 /// Creates a link, or replaces a file by one in one step. `link` makes it under the temporary name that it gets.
 ///
 /// # Errors

@@ -36,6 +36,8 @@ pub(super) enum Notification {
     BeforePromotion,
     /// The next step need not wait for a monitor.
     AfterChange,
+    /// The same, but what depends on the primary waits for this notification.
+    AfterPromotion,
 }
 
 impl Notification {
@@ -43,7 +45,8 @@ impl Notification {
         match (time, operation) {
             ("pre", "demote") => Some(Self::BeforeDemotion),
             ("pre", "promote") => Some(Self::BeforePromotion),
-            ("post", "start" | "stop" | "promote") => Some(Self::AfterChange),
+            ("post", "start" | "stop") => Some(Self::AfterChange),
+            ("post", "promote") => Some(Self::AfterPromotion),
             _ => None,
         }
     }
@@ -52,7 +55,7 @@ impl Notification {
 /// Ends the repair and the server. Only a process that is stuck in the kernel makes this fail.
 pub(super) fn stop(instance: &Instance, cluster: &mut Cluster, deadline: Moment) -> Result<()> {
     // The report goes first, while the connection is new. The others take the instance for stopped only when this action has ended.
-    for attribute in [Attribute::Report, Attribute::Score, Attribute::Repair, Attribute::Note, Attribute::Figures] {
+    for attribute in Attribute::ALL {
         log_failure(cluster.set(attribute, None));
     }
     let has_failed = Runtime::read(instance).map_or(true, |runtime| runtime.is_some_and(|runtime| runtime.has_failed));
@@ -96,6 +99,7 @@ impl Participant<'_> {
         self.report.primary = None;
         log_failure(self.cast_ballot().map(drop));
         self.cluster.set(Attribute::Figures, None)?;
+        self.cluster.update(&self.runtime.identity.node, Attribute::Outage, None)?;
         self.publish()
     }
 
@@ -105,7 +109,9 @@ impl Participant<'_> {
             Notification::BeforeDemotion => self.checkpoint(nodes("demote").split_whitespace().any(|node| node == self.node())),
             Notification::BeforePromotion if self.runtime.term.is_some() => Ok(()),
             Notification::BeforePromotion => self.hold_election(nodes("promote").trim()),
-            Notification::AfterChange => {
+            // The new primary has just taken its step, and the former one is slow to start. Both get a first monitor in their new roles.
+            Notification::AfterPromotion if self.runtime.term.is_some() || Postmaster::find(self.instance)?.is_none() => Ok(()),
+            Notification::AfterChange | Notification::AfterPromotion => {
                 self.observe(BRIEF)?;
                 // The monitor reports a failure. A step could hide it.
                 let has_crashed = self.server.is_down() && (self.runtime.launch.is_up || self.runtime.term.is_some());
@@ -150,10 +156,12 @@ impl Participant<'_> {
         self.server.is_down() && (is_probe || self.cluster.is_unmanaged(&self.runtime.identity.node).unwrap_or(true))
     }
 
+    /// A primary's score follows with its demotion. If it came first, the cluster would plan a switchover and cancel this monitor, and
+    /// nobody would learn of the failure.
     fn withdraw(&mut self) -> Result<()> {
         self.resume()?;
         self.report = Report { voter: self.report.voter.clone(), ..Report::default() };
-        self.publish()
+        if self.runtime.term.is_some() { self.publish_report() } else { self.publish() }
     }
 
     fn failure(&mut self) -> Result<Option<Error>> {

@@ -29,13 +29,22 @@ const ROUND_TRIP_TIME: Duration = Duration::from_secs(2);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Attribute {
     Score,
-    /// A problem and a note for `pengine status` (NODE-73).
+    /// An outage, a problem and a note for `pengine status` (NODE-73).
+    Outage,
     Repair,
     Note,
+    /// The members, if a majority of them is needed (NODE-88).
+    Voters,
     /// Private: the lags and the waiting commits, for `status` and the metrics.
     Figures,
     /// Private: the [`Report`].
     Report,
+}
+
+impl Attribute {
+    /// The report comes first, because an election must not count on an instance that stops.
+    pub(super) const ALL: [Self; 7] =
+        [Self::Report, Self::Score, Self::Outage, Self::Repair, Self::Note, Self::Voters, Self::Figures];
 }
 
 /// The connection to the daemon of this node.
@@ -82,7 +91,9 @@ impl Cluster {
         match attribute {
             Attribute::Score => format!("master-{resource}"),
             Attribute::Repair => format!("{resource}-repair"),
+            Attribute::Outage => format!("{resource}-outage"),
             Attribute::Note => format!("{resource}-note"),
+            Attribute::Voters => format!("{resource}-voters"),
             Attribute::Figures => format!("{resource}-figures"),
             Attribute::Report => format!("{resource}-election"),
         }

@@ -89,9 +89,14 @@ impl<'a> Participant<'a> {
     /// Publishes the score and the report. All that they say is in the files by then.
     pub(super) fn publish(&mut self) -> Result<()> {
         self.save()?;
-        let (report, node) = (serde_json::to_string(&self.own_report())?, &self.runtime.identity.node);
-        self.cluster.update(node, Attribute::Score, Some(self.runtime.score.value().to_owned()))?;
-        self.cluster.update(node, Attribute::Report, Some(report)).map(drop)
+        self.cluster.update(&self.runtime.identity.node, Attribute::Score, Some(self.runtime.score.value().to_owned()))?;
+        self.publish_report()
+    }
+
+    /// The runtime must have been saved.
+    pub(super) fn publish_report(&mut self) -> Result<()> {
+        let report = serde_json::to_string(&self.own_report())?;
+        self.cluster.update(&self.runtime.identity.node, Attribute::Report, Some(report)).map(drop)
     }
 
     /// Publishes everything, with the texts for `pengine status`.
@@ -100,8 +105,13 @@ impl<'a> Participant<'a> {
         let (resource, node) = (&self.instance.resource, &self.runtime.identity.node);
         let notes: Vec<String> = self.notes()?.iter().map(|note| note.text(resource, node)).collect();
         self.cluster.update(node, Attribute::Note, (!notes.is_empty()).then(|| notes.join(". Also, ")))?;
+        // One of two members can go on without the other (PG-12).
+        let voters = self.state.get().membership.sets.last().filter(|members| members.len() > 2);
+        self.cluster.update(node, Attribute::Voters, voters.map(|members| Vec::from_iter(members.iter().cloned()).join(" ")))?;
+        let is_outage = matches!(problem, Some(Problem::CommitsWait(_)));
         let text = problem.map(|problem| problem.text(resource, node));
-        if self.cluster.update(node, Attribute::Repair, text.clone())? {
+        let is_new_outage = self.cluster.update(node, Attribute::Outage, text.clone().filter(|_| is_outage))?;
+        if self.cluster.update(node, Attribute::Repair, text.clone().filter(|_| !is_outage))? || is_new_outage {
             eprintln!("{}", text.as_deref().unwrap_or("The instance has no problem any more"));
         }
         Ok(())

@@ -38,6 +38,16 @@ const FIXED: [(&str, &str); 8] = [
 /// A standby waits for this name, which no replica has. So no commit is acknowledged before a new primary has read its members.
 const NOBODY: &str = "ANY 1 (\"no member\")";
 
+/// `ALTER SYSTEM` writes this file in the data directory, and repairs copy it from another node. The server reads it last.
+pub(crate) const AUTO_FILE: &str = "postgresql.auto.conf";
+
+/// The [`AUTO_FILE`], divided by whether a line would override the cluster's settings.
+#[derive(Debug, Default)]
+pub(crate) struct AutoFile {
+    pub(crate) kept: Vec<u8>,
+    overriding_keys: Vec<String>,
+}
+
 /// What depends on the role.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Role<'a> {
@@ -121,22 +131,28 @@ impl<'a> Configuration<'a> {
         files::replace(&self.path, text(self.instance, role))
     }
 
-    /// Removes what would override this file from `postgresql.auto.conf`. `ALTER SYSTEM` writes it, and repairs copy it from another node.
-    /// Returns whether there was anything.
-    pub(crate) fn remove_overrides(&self) -> Result<bool> {
-        let path = self.instance.datadir.join("postgresql.auto.conf");
-        let old = fs::read(&path).if_present(&path)?.unwrap_or_default();
-        let mut new = Vec::new();
-        for line in old.split_inclusive(|&byte| byte == b'\n') {
+    pub(crate) fn read_auto_file(&self) -> Result<AutoFile> {
+        let (path, mut file) = (self.instance.datadir.join(AUTO_FILE), AutoFile::default());
+        for line in fs::read(&path).if_present(&path)?.unwrap_or_default().split_inclusive(|&byte| byte == b'\n') {
             let text = String::from_utf8_lossy(line).to_ascii_lowercase();
             let key = text.trim_start().split(['=', ' ', '\t']).next().unwrap_or_default();
             if OWN_KEYS.contains(&key) || self.instance.settings.iter().any(|(name, _)| name == key) {
-                eprintln!("Removing {key} from {}, because the cluster sets it", path.display());
+                file.overriding_keys.push(key.to_owned());
             } else {
-                new.extend_from_slice(line);
+                file.kept.extend_from_slice(line);
             }
         }
-        if new == old { Ok(false) } else { files::replace(&path, new).map(|()| true) }
+        Ok(file)
+    }
+
+    /// Removes what would override this file from the [`AUTO_FILE`]. Returns whether there was anything.
+    pub(crate) fn remove_overrides(&self) -> Result<bool> {
+        let (path, file) = (self.instance.datadir.join(AUTO_FILE), self.read_auto_file()?);
+        if file.overriding_keys.is_empty() {
+            return Ok(false);
+        }
+        eprintln!("Removing the cluster's settings from {}: {}", path.display(), file.overriding_keys.join(", "));
+        files::replace(&path, file.kept).map(|()| true)
     }
 
     /// The server's command line.

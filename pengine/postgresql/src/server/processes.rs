@@ -168,7 +168,7 @@ pub(crate) fn ended(instance: &Instance) -> Error {
     let log = instance.logfile.display();
     Error::ServerEnded(match last_complaint(&instance.logfile) {
         Ok(Some(complaint)) => format!("{complaint} (from {log})"),
-        Ok(None) => format!("{log} names no cause"),
+        Ok(None) => format!("{log} names no cause, as after a kill"),
         Err(error) => error.to_string(),
     })
 }
@@ -180,10 +180,12 @@ fn last_complaint(log: &Path) -> Result<Option<String>> {
     file.seek(SeekFrom::Start(length.saturating_sub(LOG_TAIL))).and_then(|_| file.read_to_end(&mut tail)).at(log)?;
     let tail = String::from_utf8_lossy(&tail);
     let latest = tail.rsplit("starting PostgreSQL").next().unwrap_or_default();
-    // Sessions say this when the server ends for any reason.
-    let is_consequence =
-        |line: &&str| ["the database system is", "terminating ", "connection to client"].iter().any(|it| line.contains(it));
-    for level in ["PANIC:  ", "was terminated by ", "FATAL:  "] {
+    // Sessions and WAL receivers say this whether or not their server is in trouble.
+    let asides = ["the database system is", "terminating ", "connection to client", "the primary server", "from WAL stream"];
+    let is_consequence = |line: &&str| asides.iter().any(|aside| line.contains(aside));
+    // On a primary that is up, a fatal error ends only a session.
+    let levels = ["PANIC:  ", "was terminated by ", "FATAL:  "];
+    for level in if latest.contains("is ready to accept connections") { &levels[..2] } else { &levels } {
         if let Some((_, message)) =
             latest.lines().rev().filter(|line| !is_consequence(line)).find_map(|line| line.split_once(level))
         {

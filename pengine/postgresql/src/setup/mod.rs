@@ -3,6 +3,7 @@
 mod access;
 mod facts;
 mod former_setup;
+mod trial;
 
 use std::fs::DirBuilder;
 use std::os::unix::fs::DirBuilderExt as _;
@@ -18,12 +19,11 @@ pub use self::former_setup::remind_of_adoption;
 use crate::clock::Moment;
 use crate::error::{AtPath, Error, Result};
 use crate::instance::Instance;
-use crate::program::{SHORT_TIME, output};
+use crate::program::output;
 use crate::rule::members::{Members, Membership};
 use crate::rule::position::Timeline;
-use crate::server::configuration::Configuration;
 use crate::server::processes::{self, Postmaster};
-use crate::server::sql::{Connection, literal};
+use crate::server::sql::Connection;
 use crate::server::wal::Wal;
 use crate::state_file::{Data, StateFile};
 use crate::{files, repair};
@@ -97,7 +97,7 @@ impl Task {
         match self.step {
             Step::Discover => return Ok(serde_json::to_value(facts::discover(instance)?)?),
             Step::Inspect => return Ok(json!(Facts::of(instance)?)),
-            Step::TrySettings(names) => return Ok(json!(try_settings(instance, &names)?)),
+            Step::TrySettings(names) => return Ok(json!(trial::try_settings(instance, &names)?)),
             Step::ReadPassword => return Ok(json!(access::read_password(instance)?)),
             Step::StorePassword(password) => {
                 make_state_directory(instance).and_then(|()| access::store_password(instance, &password))?
@@ -170,19 +170,6 @@ fn running_server(instance: &Instance) -> Result<Connection> {
     }
     let postmaster = Postmaster::find(instance)?.ok_or_else(|| processes::ended(instance))?;
     Ok(Connection::local(instance, &postmaster))
-}
-
-fn try_settings(instance: &Instance, names: &[String]) -> Result<Vec<String>> {
-    Configuration::draft(instance)?.values(["port"])?;
-    let Some(postmaster) = Postmaster::find(instance)? else { return Ok(Vec::new()) };
-    let names: Vec<String> = names.iter().map(|name| literal(&name.to_ascii_lowercase())).collect();
-    let query =
-        format!("select name from pg_settings where context = 'postmaster' and name = any (array[{}]::text[])", names.join(", "));
-    match Connection::local(instance, &postmaster).run(instance, &query, SHORT_TIME) {
-        // A replica may not accept sessions yet. The primary knows the answer, too.
-        Err(Error::Program { .. }) => Ok(Vec::new()),
-        result => Ok(result?.lines().map(str::to_owned).collect()),
-    }
 }
 
 /// Declares the data intact. `announce` makes the new announcement from the known one.

@@ -53,13 +53,17 @@ impl<'a> Database<'a> {
                 }
             })
         })?;
+        if self.instances(&site.status).any(|instance| !instance.managed) {
+            print_line(&format!("An instance of {id} that is unmanaged or in maintenance gets the change when that ends"))?;
+        }
         need_restart.sort();
         need_restart.dedup();
         if need_restart.is_empty() {
             return print_line("No restart is needed");
         }
         print_line(&format!(
-            "{} will take effect at the next restart. Run 'pengine resource restart {id} NODE --wait' for each replica, and then for the primary",
+            "{} will take effect at the next restart. Run 'pengine resource restart {id} NODE --wait' for each replica, and then for the primary, \
+             from which a replica takes over. 'pengine status' names the restarts that are still due",
             need_restart.join(", ")
         ))
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::base_name;
 use pengine::outcome::{EffectKind, Groups};
 use pengine::report::document;
-use pengine::wanted::{Fitness, Redundancy};
+use pengine::wanted::Redundancy;
 use pengine_control::{ClusterStatus, NodeStatus};
 
 use super::Overview;
@@ -133,7 +133,7 @@ fn problems(verdict: &Verdict) -> MetricFamily<'static> {
 fn candidates(all: &[Redundancy]) -> MetricFamily<'static> {
     let mut family = MetricFamily::new("gauge", "resource_candidates", "Replicas that could take over from the primary now.");
     for redundancy in all {
-        family.add(&[("resource", &redundancy.resource)], redundancy.those(Fitness::Candidate).len());
+        family.add(&[("resource", &redundancy.resource)], redundancy.successors());
     }
     family
 }

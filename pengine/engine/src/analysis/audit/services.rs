@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::analysis::fence_devices::CALLER_DEVICE;
 use crate::analysis::outcome::{is_disabled, needs_primary, serves};
+use crate::analysis::redundancy::Voters;
 use crate::cib::Cib;
 use crate::model::{Cluster, NodeId, ResourceId, Role, Settings};
 use crate::schedule::Snapshot;
@@ -67,7 +68,18 @@ impl Services {
                 *role = (*role).max(cluster[leaf].role);
             }
         }
+        services.disregard_primaries_without_majority(cluster);
         services
+    }
+
+    /// Such a primary can't commit, and its agent would refuse a new one (NODE-88).
+    fn disregard_primaries_without_majority(&mut self, cluster: &Cluster) {
+        for service in &self.promotable {
+            let (Some(voters), Some(places)) = (Voters::of(cluster, service), self.places.get_mut(service)) else { continue };
+            if !voters.have_majority(|node| places.contains_key(node)) {
+                places.values_mut().for_each(|role| *role = Role::Unpromoted);
+            }
+        }
     }
 
     /// The nodes of each service, with its role there.

@@ -69,9 +69,7 @@ impl Comparison<'_> {
             Some(kind @ (EffectKind::Down | EffectKind::MaybeDown)) => {
                 return vec![Effect { is_old: self.old.places.is_empty(), ..self.effect(kind, &none, &none) }];
             }
-            Some(kind) => {
-                vec![Effect { is_old: with_role(&self.old.places, Role::Promoted).is_empty(), ..self.effect(kind, &none, &none) }]
-            }
+            Some(kind) => vec![Effect { is_old: !self.old.has_primary(), ..self.effect(kind, &none, &none) }],
             None => self.of_primary(),
         };
         primary.into_iter().chain(self.of_instances(after)).collect()

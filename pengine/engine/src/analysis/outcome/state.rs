@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Act, EffectKind, Groups, MissingVotes, Override, Step};
 use crate::analysis::fence_devices::CALLER_DEVICE;
+use crate::analysis::redundancy::Voters;
 use crate::cib::{Cib, NoQuorumPolicy};
 use crate::model::{Cluster, NodeId, ResourceId, Role, Settings};
 use crate::read::history::matching::base_name;
@@ -33,6 +34,7 @@ pub(super) struct Primitive {
     pub remnants: BTreeMap<String, Role>,
     pub should_run: bool,
     pub needs_primary: bool,
+    pub voters: Option<Voters>,
     /// The cluster has created it for a bundle or a guest.
     pub is_implicit: bool,
 }
@@ -122,7 +124,7 @@ impl State {
             None
         } else if primitive.places.is_empty() {
             Some(if may_have(Role::Unknown) { EffectKind::MaybeDown } else { EffectKind::Down })
-        } else if primitive.needs_primary && primitive.places.values().all(|&role| role != Role::Promoted) {
+        } else if primitive.needs_primary && !primitive.has_primary() {
             Some(if may_have(Role::Promoted) { EffectKind::MaybeNoPrimary } else { EffectKind::NoPrimary })
         } else {
             None
@@ -131,10 +133,19 @@ impl State {
 }
 
 impl Primitive {
+    /// A primary without the majority that it needs serves nobody (NODE-88).
+    pub(super) fn has_primary(&self) -> bool {
+        self.places.values().any(|&role| role == Role::Promoted)
+            && self.voters.as_ref().is_none_or(|voters| voters.have_majority(|node| self.places.contains_key(node)))
+    }
+
     fn add(&mut self, cluster: &Cluster, leaf: ResourceId) {
         let instance = &cluster[leaf];
+        if !self.needs_primary && needs_primary(cluster, leaf) {
+            self.needs_primary = true;
+            self.voters = Voters::of(cluster, &instance.xml_id);
+        }
         self.should_run |= !instance.removed && !is_disabled(cluster, leaf) && !cluster.options.stop_all_resources;
-        self.needs_primary |= needs_primary(cluster, leaf);
         let is_around_resource = cluster.bundle_of(leaf).is_some() && !cluster.ancestry(leaf).any(|at| cluster[at].is_clone());
         self.is_implicit = is_around_resource || (instance.is_connection && instance.launcher.is_some());
         for &node in &instance.active_on {

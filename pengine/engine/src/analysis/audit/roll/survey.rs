@@ -105,7 +105,7 @@ impl Survey {
             presence.candidates = &redundancy.those(Fitness::Primary) | &redundancy.those(Fitness::Candidate);
             presence.score_age_ms = redundancy.score_age_ms;
             // With two instances, no node could ever be patched without that.
-            presence.lacks_successor = redundancy.is_lost() && redundancy.planned > 1;
+            presence.lacks_successor = redundancy.lacks_candidate() && redundancy.planned > 1;
         }
         Self { services }
     }
