@@ -39,14 +39,16 @@ def make_cluster(site: Site, fence_agent: str, options: str = "") -> None:
     site.run("alice", f"pengine configure primitive power stonith:{fence_agent} pcmk_host_list=alice,bob,carol")
 
 
-def follow_the_guide(site: Site, fence_agent: str, options: str = "", preparation: str = "true") -> None:
+def follow_the_guide(
+    site: Site, fence_agent: str, options: str = "", preparation: str = "true", psql: str = PSQL
+) -> None:
     boot(site, preparation)
     make_cluster(site, fence_agent, options)
     _install, create = guide_blocks("database", "Create the database")
     site.run("bob", create)
     wait_for_redundancy(site)
     site.run("alice", "pengine cluster doctor")
-    start_client(site, "alice")
+    start_client(site, "alice", psql)
 
 
 def start_client(site: Site, leader: str, psql: str = PSQL) -> None:

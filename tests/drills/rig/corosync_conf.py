@@ -152,9 +152,11 @@ def text(drill: Drill) -> str:
     dress = Dress.of(drill)
     nodes = [node_section(dress, number + 1) for number in range(drill.nodes)]
     consensus = f"\n    consensus: {drill.consensus_ms}" if drill.consensus_ms else ""
+    # With the default, each message keeps the token circling for 30 rounds, which costs much on a shared processor.
+    quiet = "\n    seqno_unchanged_const: 2" if drill.rests_early else ""
     filled = {"plain": PLAIN, "pcs": PCS, "crmsh": CRMSH}[drill.dress].format(
         cluster=dress.cluster_name,
-        token=f"{drill.token * 1000}{consensus}",
+        token=f"{drill.token * 1000}{consensus}{quiet}",
         confined=CONFINED,
         quorum=quorum_options(drill),
         nodes=("" if dress.is_plain else "\n").join(nodes),

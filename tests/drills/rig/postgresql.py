@@ -11,6 +11,7 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
+from . import RigError
 from .cluster import Cluster
 from .site import SHARED, shell
 from .trace import record
@@ -43,17 +44,20 @@ INSERT = (
     "insert into rows values (gen_random_uuid()) returning "
     "id, extract(epoch from clock_timestamp()), left(pg_walfile_name(pg_current_wal_lsn()), 8);"
 )
+# A sleep for bash that starts no process.
+NAP = 'exec 9<> <(:); nap() { read -r -t "$1" -u 9 || :; }'
 # It saves the processor the attempts on a standby. A primary has standby.signal, too.
 CLIENT = f"""cd /
+{NAP}
 is_promoted() {{
     read -r text </run/pengine-postgresql/db/runtime.json
     [ "${{text#*'"term":{{'}}" != "$text" ]
 }} 2>/dev/null
 until [ -e /srv/no-clients ]; do
     if [ -S /run/postgresql/.s.PGSQL.5432 ] && {{ [ ! -e {DATA}/standby.signal ] || is_promoted; }}; then
-        while sleep 0.1 && [ ! -e /srv/no-clients ]; do echo "{INSERT}"; done | {PSQL} >>/srv/acknowledged 2>/dev/null
+        while nap 0.1 && [ ! -e /srv/no-clients ]; do echo "{INSERT}"; done | {PSQL} >>/srv/acknowledged 2>/dev/null
     fi
-    sleep 0.1
+    nap 0.1
 done"""
 
 
@@ -115,7 +119,7 @@ class Database:
 
     def start_clients(self, *nodes: str) -> None:
         for node in nodes:
-            self.c.launch(node, "client", "sh /srv/client.sh")
+            self.c.launch(node, "client", "bash /srv/client.sh")
 
     def boot(self, *nodes: str, with_client: bool = True) -> None:
         self.switch_on(*nodes)
@@ -134,7 +138,9 @@ class Database:
         """Boot machines without the cluster."""
         self.c.boot(*nodes, corosync=False)
         for node in nodes:
-            self.c.run(node, MOUNTS.format(disk=f"disk{node[1:]}"))
+            status, output = self.c.attempt(node, MOUNTS.format(disk=f"disk{node[1:]}"))
+            if status:
+                raise RigError(f"{node} can't mount its disk: {output}")
 
     def sql(self, node: str, text: str) -> str:
         self.c.write("query.sql", text)
@@ -165,13 +171,14 @@ class Database:
 
     def is_redundant(self, *nodes: str) -> bool:
         """Whether these nodes, or all, are the primary and replicas that confirm its commits and could take over."""
-        nodes, primaries = nodes or tuple(self.c.nodes), self.primaries()
-        if len(primaries) != 1:
+        nodes = nodes or tuple(self.c.nodes)
+        witness = next(filter(self.c.runs, nodes), None)
+        scores = self.c.ask(witness, "attrd_updater --query --all --name master-db").output if witness else ""
+        if not set(nodes) <= set(re.findall(r'host="(\S+)" value="\d+"', scores)):
             return False
+        primaries = self.primaries()
         streaming = "select count(*) from pg_stat_replication where state = 'streaming' and sync_state = 'quorum'"
-        scores = self.c.ask(primaries[0], "attrd_updater --query --all --name master-db").output
-        scored = re.findall(r'host="(\S+)" value="\d+"', scores)
-        return self._ask(primaries[0], streaming) == str(len(nodes) - 1) and set(nodes) <= set(scored)
+        return len(primaries) == 1 and self._ask(primaries[0], streaming) == str(len(nodes) - 1)
 
     def await_redundancy(self, *nodes: str) -> None:
         if not self.c.happens(lambda: self.is_redundant(*nodes), within=120):

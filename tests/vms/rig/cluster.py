@@ -145,10 +145,10 @@ class Cluster:
         events = (re.fullmatch(r"\w+: fences (\w+)", text) for _, text in self.site.read("events", since))
         return [event[1] for event in events if event]
 
-    def verify_writes(self) -> int:
-        """Check that the file has every acknowledged record, and return their number."""
+    def verify_writes(self, listing: str) -> int:
+        """Check that a script on the last writer prints every acknowledged record, and return their number."""
         written = {record for _, record in self.site.read("writes")}
-        status, found = Machine(self.site, self.writes()[-1][1]).attempt("cat /srv/shared/records")
+        status, found = Machine(self.site, self.writes()[-1][1]).attempt(listing)
         if status:
             raise Failure(f"the records can't be read: {found}")
         # A node that is lost may leave half a record.

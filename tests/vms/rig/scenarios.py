@@ -7,7 +7,7 @@ from itertools import pairwise
 
 from common import Failure
 
-from . import causes, setups  # noqa: F401, because `causes` only adds its steps
+from . import causes, database, setups  # noqa: F401, because `causes` only adds its steps
 from .cluster import MANAGERS, PACEMAKER, PENGINED, Cluster, on_each
 from .machine import Machine
 from .steps import DRBD_HAS_BANNED, STEPS
@@ -30,6 +30,8 @@ class Scenario:
     writers: int = 1
     # This script succeeds on alice when the storage has its redundancy.
     health: str = "true"
+    # This script prints all that the clients have written.
+    records: str = "cat /srv/shared/records"
     from_snapshot: bool = True
 
     def step_names(self, manager: str) -> list[str]:
@@ -72,7 +74,7 @@ class Scenario:
             # The service may move away and back.
             if sum(one != other for (_, one), (_, other) in pairwise(cluster.writes(began))) > 2:
                 raise Failure("two nodes have written at the same time")
-        return f"downtime {downtime:.1f} s, {cluster.verify_writes()} writes kept"
+        return f"downtime {downtime:.1f} s, {cluster.verify_writes(self.records)} writes kept"
 
 
 SCENARIOS = {
@@ -89,6 +91,14 @@ SCENARIOS = {
     "scsi": Scenario(setups.scsi, "split-with-reservations", other_machines=1),
     "scsi-forgotten": Scenario(setups.scsi, "forgotten-fencing", managers=(PENGINED,), other_machines=1),
     "blackout": Scenario(setups.without_services, "blackout blackout blackout", managers=(PENGINED,), writers=0),
+    "postgresql": Scenario(
+        database.set_up,
+        "database-blackout primary-power-loss blackout-after-failover blackout-without-primary " * 2,
+        managers=(PENGINED,),
+        nodes=3,
+        health=database.HAS_REDUNDANCY,
+        records=database.RECORDS,
+    ),
     "console": Scenario(Cluster.start, "console-login", managers=(PENGINED,), nodes=1, writers=0),
     "causes": Scenario(
         setups.alone,

@@ -6,18 +6,22 @@ from collections.abc import Callable
 
 from rig import RigError
 from rig.cluster import Cluster
-from rig.postgresql import DATA, PSQL, Database
+from rig.postgresql import DATA, NAP, PSQL, Database
 from rig.trace import record
 
 FIRST_SEED = 40000
-# A fault that waits for one of these programs or files strikes in the middle of that work.
+# A fault that waits for one of these conditions strikes in the middle of that work. They start no process.
 MOMENTS = {
-    "an election": 'grep -qs \'"claim":{\\|"vote":"\' /run/pengine-postgresql/db/runtime.json',
-    "a rewind": "grep -qs Rewind /run/pengine-postgresql/db/repair.json && pgrep -f '[r]epair /run'",
-    "a copy": "pgrep -x pg_basebackup",
+    "an election": """read -r text <runtime.json; [[ $text = *'"claim":{'* || $text = *'"vote":"'* ]]""",
+    "a rewind": "read -r text <repair.json; [[ $text = *Rewind* && repair.pid -nt /run/drill/armed ]]",
+    "a copy": f"[ -d {DATA}.pengine-new ]",
 }
 # It stops the machine's server and agents at that moment, so that the rig's next look is early enough.
-AMBUSH = """until {moment}; do sleep 0.01; done >/dev/null
+AMBUSH = """cd /run/pengine-postgresql/db || exit
+{nap}
+: >/run/drill/armed
+until {moment}; do nap 0.01; done 2>/dev/null
+nap {delay}
 pkill -STOP -u postgres
 : >/run/drill/ambushed"""
 
@@ -30,6 +34,7 @@ sys.path.append({__file__.rsplit("/", 2)[0]!r})
 from rig.postgresql import NEEDS, NOT_UNDER_PACEMAKER, config
 from weather.database import Storm
 NODES, TOKEN, SECONDS, CONFIG = {count}, 3, {40 + 10 * count}, config({count})
+RESTS_EARLY = True
 def steps(c):
     Storm(c, {seed}).play()
 """
@@ -116,34 +121,49 @@ class Storm:
             self.c.signal(node, "KILL")
 
     def during_election(self, node: str) -> None:
-        self.ambush("an election", self.random.choice([other for other in self.c.nodes if other != node]), node)
+        primary, replicas = self.await_roles(node)
+        self.ambush("an election", replicas, crashing=primary)
 
     def during_rewind(self, node: str) -> None:
-        self.command(node, "ip rule add ipproto tcp sport 5432 blackhole")
-        self.write_tail(node)
-        self.after(1, node, lambda node: self.command(node, "ip rule delete ipproto tcp sport 5432 blackhole"))
-        self.ambush("a rewind", node, node)
+        primary, _ = self.await_roles(node)
+        rule = "ipproto tcp sport 5432 blackhole"
+        self.command(primary, f"ip rule add {rule}")
+        self.write_tail(primary)
+        self.after(1, primary, lambda node: self.command(node, f"ip rule delete {rule}"))
+        self.ambush("a rewind", [primary], crashing=primary)
 
     def during_copy(self, node: str) -> None:
-        replica = self.random.choice([other for other in self.c.nodes if other != node])
-        if self.c.runs(node):
-            self.c.launch(node, f"copy{time.monotonic_ns()}", f"pengine postgresql copy db {replica}")
-            self.ambush("a copy", replica, None, victim=self.random.choice([node, replica]))
+        primary, replicas = self.await_roles(node)
+        replica = self.random.choice(replicas)
+        if self.c.runs(primary):
+            self.c.launch(primary, f"copy{time.monotonic_ns()}", f"pengine postgresql copy db {replica}")
+            self.ambush("a copy", [replica], victim=self.random.choice([primary, replica]))
 
-    def ambush(self, moment: str, node: str, crashing: str | None, victim: str | None = None) -> None:
-        """Cut the power of a machine when some work is under way on a node."""
+    def await_roles(self, fallback: str) -> tuple[str, list[str]]:
+        """The primary and the others. The work that an ambush waits for only begins in a database that is whole."""
+        self.pass_time(40, until=lambda: not self.down_since and self.database.is_redundant())
+        primary = next(iter(self.database.primaries()), fallback)
+        return primary, [node for node in self.c.nodes if node != primary]
+
+    def ambush(self, moment: str, nodes: list[str], crashing: str | None = None, victim: str | None = None) -> None:
+        """Cut the power of a machine when some work is under way on one of these nodes."""
         c = self.c
-        if not c.is_on(node):
-            return
-        c.write("ambush.sh", AMBUSH.format(moment=MOMENTS[moment]))
-        c.launch(node, f"ambush{time.monotonic_ns()}", "timeout 8 sh /srv/ambush.sh")
+
+        def caught() -> list[str]:
+            return [node for node in nodes if c.is_on(node) and c.file(node, "ambushed").exists()]
+
+        delay = 0.001 if moment == "an election" else self.random.choice([0.001, 0.1, 0.3])
+        c.write("ambush.sh", AMBUSH.format(nap=NAP, moment=MOMENTS[moment], delay=delay))
+        for node in filter(c.is_on, nodes):
+            c.launch(node, f"ambush{time.monotonic_ns()}", "bash /srv/ambush.sh")
         if crashing:
             self.command(crashing, "pkill -KILL -x postgres")
-        self.pass_time(9, until=lambda: not c.is_on(node) or c.file(node, "ambushed").exists())
-        if c.is_on(node) and c.file(node, "ambushed").exists():
+        self.pass_time(25, until=caught)
+        if found := caught():
             record(f"# the fault strikes during {moment}")
-            c.power_off(victim or node)
-            self.command(node, "rm /run/drill/ambushed; pkill -CONT -u postgres")
+            c.power_off(victim or self.random.choice(found))
+        for node in nodes:
+            self.command(node, "pkill -f '[a]mbush.sh'; rm /run/drill/ambushed; pkill -CONT -u postgres")
 
     def write_tail(self, node: str) -> None:
         bulk = "set synchronous_commit = off; insert into bulk select repeat('x', 1000) from generate_series(1, 3000)"
