@@ -198,8 +198,8 @@ fn a_primary_needs_the_majority_that_its_agent_names() {
     );
     expect(&cluster, "node standby c --wait", 0, "");
     assert!(!cluster.text("node standby b --dry-run").contains("no primary"));
-    expect(&cluster, "node attribute set a 'db-voters=a b c' --lifetime=reboot --wait", 0, "");
-    expect(&cluster, "node attribute set b 'db-voters=a b c' --lifetime=reboot --wait", 0, "");
+    expect(&cluster, "node attribute set a db-voters=a\tb\tc --lifetime=reboot --wait", 0, "");
+    expect(&cluster, "node attribute set b db-voters=a\tb\tc --lifetime=reboot --wait", 0, "");
     expect(&cluster, "status", 0, "no replica of db can take over now");
     expect(&cluster, "node standby b --dry-run", 0, "db is left with no primary");
     expect(&cluster, "audit --live", 1, "no primary");
