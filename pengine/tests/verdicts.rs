@@ -189,7 +189,7 @@ fn a_replica_that_stays_unfit_is_a_problem() {
     expect(&cluster, "status", 0, "on b can't take over\n      why: copying");
 }
 
-/// NODE-88
+/// NODE-88: the status, a dry run and the audit all count the voters.
 #[test]
 fn a_primary_needs_the_majority_that_its_agent_names() {
     let cluster = cluster(
