@@ -65,5 +65,5 @@ def steps(c):
 
     primary = database.primary()
     c.run(primary, "pengine resource stop db-clone --wait && pengine configure delete db-clone db")
-    c.run(primary, f"cd /; rm -r {DATA}/standby.signal {DATA}.pengine; pg_ctlcluster {VERSION} main start")
+    c.run(primary, f"cd /; rm {DATA}/standby.signal; pg_ctlcluster {VERSION} main start")
     database.judge("on a single server")
