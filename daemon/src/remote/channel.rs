@@ -148,8 +148,9 @@ impl Channel {
                 ));
             }
         }
-        let [is_ours, lacks_sbd] = [protocol::TAKES_EXITS, protocol::LACKS_SBD].map(|name| welcome.attr(name).is_some());
-        Ok((channel, Greeting { run, start_state, is_ours, lacks_sbd }))
+        let is_ours = welcome.attr(protocol::TAKES_EXITS).is_some();
+        let runs_sbd = welcome.attr(protocol::RUNS_SBD).map(|answer| answer == "true");
+        Ok((channel, Greeting { run, start_state, is_ours, runs_sbd }))
     }
 
     /// A text that the first host has left with this run of the remote daemon.

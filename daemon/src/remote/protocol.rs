@@ -12,8 +12,8 @@ pub(crate) const PORT_VARIABLE: &str = "PCMK_remote_port";
 pub(crate) const VERSION: &str = "1.1";
 /// The attribute of `register` by which a host of ours asks for the notice [`op::EXIT`]. Only `pengine-remoted` repeats it.
 pub(crate) const TAKES_EXITS: &str = "pengine_takes_exits";
-/// The attribute of the answer to `register` by which `pengine-remoted` says that no sbd with disks runs on its machine (STON-52).
-pub(crate) const LACKS_SBD: &str = "pengine_lacks_sbd";
+/// The attribute of the answer to `register` by which `pengine-remoted` says whether an sbd with disks runs on its machine (STON-52).
+pub(crate) const RUNS_SBD: &str = "pengine_runs_sbd";
 /// The IPC service through which `pengine-remoted` passes the requests of our own tools.
 pub(crate) const OWN_SERVICE: &str = "pengine";
 /// The flag of an IPC request whose tool waits for a response.

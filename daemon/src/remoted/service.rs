@@ -28,9 +28,9 @@ const PATIENCE: Duration = Duration::from_secs(20);
 const CONTAINER_PATIENCE: Duration = Duration::from_secs(4);
 
 /// An sbd that can't be examined is nothing to rely on.
-fn lacks_sbd() -> bool {
+fn runs_sbd() -> bool {
     let sbd = Sbd::find().inspect_err(|error| warn!("can't examine sbd, so fence_sbd can't fence this node: {error}"));
-    !matches!(sbd, Ok(Some(Sbd::WithDisks(_))))
+    matches!(sbd, Ok(Some(Sbd::WithDisks(_))))
 }
 
 /// How far the daemon has come with its shutdown.
@@ -146,7 +146,7 @@ impl Service {
                 let reply = reply.with(name::OP, op::REGISTER).with("lrmd_clientid", self.requests);
                 let reply =
                     reply.with("lrmd_protocol_version", protocol::VERSION).with("uptime", self.started.elapsed().as_secs());
-                let reply = reply.with_optional(protocol::LACKS_SBD, lacks_sbd().then_some(true));
+                let reply = reply.with(protocol::RUNS_SBD, runs_sbd());
                 reply.with(protocol::TAKES_EXITS, true).with_optional(name::START_STATE, self.start_state.as_ref())
             }
             op::ADD_RESOURCE => match protocol::agent_in(arguments) {

@@ -177,7 +177,7 @@ impl World {
         self.last_number += 1;
         let (channel, run) = (self.last_number, self.machine(remote).remote_daemon.as_ref().unwrap().run);
         self.daemon_mut(host).unwrap().links.insert(remote, Link::Open(channel, run));
-        Greeting { run: format!("run-{run}"), start_state: None, is_ours: true, lacks_sbd: false }.result()
+        Greeting { run: format!("run-{run}"), start_state: None, is_ours: true, runs_sbd: None }.result()
     }
 
     /// Sends a call to a remote node. Without an open channel it gets no result.

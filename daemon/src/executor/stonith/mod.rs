@@ -172,10 +172,10 @@ impl DeviceCall<'_> {
     /// needs the device's word that it has its own access. The other node must not lose its lead to a slow device.
     async fn reason_to_yield(&self) -> Option<&'static str> {
         let (port, user) = (self.parameter(AgentCall::OWN_PORT)?, self.parameter(AgentCall::USER)?);
-        if self.lacks("status") {
-            return None;
-        }
         let has_waited = self.parameter(AgentCall::HAS_WAITED).is_some();
+        if self.lacks("status") {
+            return has_waited.then_some("the agent has no action 'status', so this node can't tell whether it was fenced first");
+        }
         let mut call = self.call.clone();
         if !has_waited {
             call.timeout_ms = OWN_STATUS_MS;

@@ -7,12 +7,13 @@ use pengine::cib::parse_interval_ms;
 use pengine::fencing::{DeviceUse, FenceSetup, WATCHDOG_DEVICE};
 use pengine_control::Happening;
 
+use super::UNFENCED;
 use super::attempt::{self, Step};
 use super::members::reason_to_call_off;
+use super::missing_sbd::{self, MissingSbd};
 use super::procedure::{ASK_AUTOMATIC, Activity, Fencing, IS_AUTOMATIC, has_succeeded, reason_of};
 use super::self_reset::{begin_self_reset, wait_for_reset};
 use super::{Fencer, UNFENCE, device, fence_setup, key, share_fencing};
-use super::{UNFENCED, missing_sbd};
 use crate::core::attributes::newest_attribute;
 use crate::core::context::Context;
 use crate::core::may_have_rival;
@@ -156,8 +157,11 @@ fn begin_step(context: &mut Context, fencing: &mut Fencing, step: &Step, devices
     };
     let target = &fencing.record.target;
     let is_strike = matches!(step, Step::Act(..)) && !fencing.record.unfences();
-    if is_strike && used.device.agent == missing_sbd::SBD_AGENT && missing_sbd::lacks_sbd(context, target) {
-        return fencing.give_up_attempt(id, missing_sbd::reason(target));
+    if is_strike
+        && used.device.agent == missing_sbd::SBD_AGENT
+        && let Some(missing) = MissingSbd::of(context, target)
+    {
+        return fencing.give_up_attempt(id, missing.reason(target));
     }
     let action = match step {
         Step::CheckAutomatic(_) => Some(ASK_AUTOMATIC),

@@ -18,9 +18,8 @@ pub struct Greeting {
     pub start_state: Option<StartState>,
     /// It is `pengine-remoted`.
     pub is_ours: bool,
-    /// It has found no sbd with disks on its machine (STON-52). Only `pengine-remoted` looks for one.
-    #[serde(default)]
-    pub lacks_sbd: bool,
+    /// Whether it has found an sbd with disks on its machine (STON-52). None if it doesn't tell, as `pacemaker-remoted`.
+    pub runs_sbd: Option<bool>,
 }
 
 /// Something that happens on a channel without a call.

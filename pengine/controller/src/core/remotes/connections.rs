@@ -8,7 +8,7 @@ use pengine_control::Happening;
 use super::channel::{ChannelEnd, Greeting};
 use super::paused_guests::set_paused;
 use super::reconnection::{interrupted_monitors, resumed_operations, track_monitor};
-use super::state::RemoteChange;
+use super::state::{RemoteChange, RemoteState};
 use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_transient_attribute};
 use crate::core::configurator::{ConfigurationChange, ConfiguratorInput, PendingChange};
 use crate::core::context::Context;
@@ -88,7 +88,7 @@ pub(super) fn reconnect_by_probe(context: &mut Context, node: &str, host: String
     let Some(guest) = context.remote(node) else { return };
     let (run, launcher) = (guest.run().map(str::to_owned), guest.launcher().map(str::to_owned));
     context.change_state(StateChange::HistoriesRemoved { node: host.clone(), names: vec![node.to_owned()] });
-    context.change_remote(node, RemoteChange::Connected { host, run, launcher, lacks_sbd: false });
+    context.change_remote(node, RemoteChange::Connected { host, run, launcher, runs_sbd: None });
 }
 
 /// Draws the consequences of a result that is about to be recorded.
@@ -148,10 +148,13 @@ fn set_host(context: &mut Context, operation: &Operation, greeting: Option<&Gree
     let known = context.remote(node).and_then(|remote| remote.run());
     let run = greeting.map(|greeting| greeting.run.as_str()).or(known).map(str::to_owned);
     let (host, launcher) = (operation.node.clone(), operation.launcher().map(str::to_owned));
-    let lacked_sbd = context.remote(node).is_some_and(|remote| remote.lacks_sbd());
-    // No device fences a guest.
-    let lacks_sbd = launcher.is_none() && greeting.map_or(lacked_sbd, |greeting| greeting.lacks_sbd);
-    context.change_remote(node, RemoteChange::Connected { host, run, launcher, lacks_sbd });
+    let runs_sbd = match greeting {
+        // No device fences a guest.
+        _ if launcher.is_some() => None,
+        Some(greeting) => greeting.runs_sbd,
+        None => context.remote(node).and_then(RemoteState::runs_sbd),
+    };
+    context.change_remote(node, RemoteChange::Connected { host, run, launcher, runs_sbd });
     if let Some(greeting) = greeting {
         context.change_remote(node, RemoteChange::OwnDaemon(greeting.is_ours));
     }

@@ -14,7 +14,7 @@ use crate::core::status_change::{node_state, node_states, set};
 const HOST: &str = "connection_host";
 const RUN: &str = "daemon_run";
 const OWN_DAEMON: &str = "pengine_remoted";
-const LACKS_SBD: &str = "lacks_sbd";
+const RUNS_SBD: &str = "runs_sbd";
 const LAUNCHER: &str = "launcher";
 const FENCED: &str = "node_fenced";
 const MAINTENANCE: &str = "node_in_maintenance";
@@ -75,9 +75,9 @@ impl<'c> RemoteState<'c> {
         self.0.attr(OWN_DAEMON).is_some()
     }
 
-    /// Whether its daemon had found no sbd with disks when it was last connected.
-    pub(in crate::core) fn lacks_sbd(self) -> bool {
-        self.0.attr(LACKS_SBD).is_some()
+    /// Whether its daemon had found an sbd with disks when it was last connected. None if it did not tell.
+    pub(in crate::core) fn runs_sbd(self) -> Option<bool> {
+        self.0.attr(RUNS_SBD).map(|answer| answer == "true")
     }
 
     /// Whether a resource launches it, so that it needs no fence device.
@@ -110,8 +110,8 @@ pub enum RemoteChange {
         host: String,
         run: Option<String>,
         launcher: Option<String>,
-        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-        lacks_sbd: bool,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        runs_sbd: Option<bool>,
     },
     /// The connection has failed, or is about to be closed.
     Interrupted,
@@ -144,8 +144,9 @@ impl RemoteChange {
         write(&[("remote_node", Some("true")), ("crm-debug-origin", Some(ORIGIN))]);
         let (down, idle) = ([("in_ccm", Some("false")), (HOST, None)], Idleness::ATTRIBUTE);
         match self {
-            Self::Connected { host, run, launcher, lacks_sbd } => {
-                write(&[("in_ccm", Some("true")), (FENCED, Some("0")), (idle, None), (LACKS_SBD, lacks_sbd.then_some("true"))]);
+            Self::Connected { host, run, launcher, runs_sbd } => {
+                let runs_sbd = runs_sbd.map(|answer| answer.to_string());
+                write(&[("in_ccm", Some("true")), (FENCED, Some("0")), (idle, None), (RUNS_SBD, runs_sbd.as_deref())]);
                 write(&[(HOST, Some(host)), (RUN, run.as_deref()), (LAUNCHER, launcher.as_deref())]);
             }
             Self::Interrupted => write(&[(HOST, None)]),
