@@ -60,12 +60,8 @@ impl ToolWaits {
 /// The record of the agent that has started a process. None if the process has ended, or belongs to no agent. `sudo` and `env -i` clear
 /// the environment, but one of the ancestors still has it.
 fn record_of(process: i32) -> Option<PathBuf> {
-    std::iter::successors(Some(process), |&process| parent_of(process)).find_map(record_in_environment)
-}
-
-fn parent_of(process: i32) -> Option<i32> {
-    let status = std::fs::read_to_string(format!("/proc/{process}/status")).ok()?;
-    status.lines().find_map(|line| line.strip_prefix("PPid:"))?.trim().parse().ok()
+    std::iter::successors(Some(process), |&process| pengine_host::processes::parent_of(process).ok())
+        .find_map(record_in_environment)
 }
 
 fn record_in_environment(process: i32) -> Option<PathBuf> {

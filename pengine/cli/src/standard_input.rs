@@ -61,19 +61,17 @@ pub(super) fn is_shared_with_shell() -> io::Result<bool> {
     if metadata.file_type().is_char_device() || metadata.is_file() && input.stream_position()? == 0 {
         return Ok(false);
     }
-    let mut ancestor = parent_id().to_string();
+    let mut ancestor = parent_id().cast_signed();
     // Wrappers such as sudo pass their input on. The search ends at a process with another input, or of another user.
     loop {
-        let process = Path::new("/proc").join(&ancestor);
+        let process = Path::new("/proc").join(ancestor.to_string());
         if !fs::metadata(process.join("fd/0")).is_ok_and(|other| (other.dev(), other.ino()) == (metadata.dev(), metadata.ino())) {
             return Ok(false);
         }
         if is_shell(&process) {
             return Ok(true);
         }
-        let status = fs::read_to_string(process.join("status"))?;
-        let Some(parent) = status.lines().find_map(|line| line.strip_prefix("PPid:")) else { return Ok(false) };
-        parent.trim().clone_into(&mut ancestor);
+        ancestor = pengine_host::processes::parent_of(ancestor)?;
     }
 }
 

@@ -13,6 +13,7 @@ pub mod ipc;
 #[cfg(feature = "monitor")]
 pub mod monitor;
 pub mod pacemaker;
+pub mod processes;
 #[doc(hidden)]
 pub mod sbd;
 #[doc(hidden)]

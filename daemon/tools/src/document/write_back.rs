@@ -1,7 +1,7 @@
 //! Some commands of `pcs` read the CIB, edit it, and replace the whole configuration. This keeps what others have changed meanwhile (NODE-65).
 
 use std::fs;
-use std::io::{self, ErrorKind};
+use std::io;
 
 use pengine::Cib;
 use pengine::cib::{EditableCib, ElementRef, write_xml};
@@ -14,19 +14,22 @@ use crate::session::{Session, ToolError};
 /// The name under which the changes of a process are saved, such as `pcs[4711]`, if `pcs` pipes XML to it. `pcs` names a file instead when
 /// a person pushes one. A process that is out of sight, as in another container, counts as any other caller.
 pub fn piping_pcs(process: i32) -> io::Result<Option<String>> {
-    let process = process.to_string();
-    if !read_proc(&process, "cmdline")?.is_some_and(|line| line.split('\0').any(|word| word == "--xml-pipe")) {
+    if !read_proc(process, "cmdline")?.is_some_and(|line| line.split('\0').any(|word| word == "--xml-pipe")) {
         return Ok(None);
     }
-    let Some(status) = read_proc(&process, "status")? else { return Ok(None) };
-    let parent = status.lines().find_map(|line| line.strip_prefix("PPid:")).ok_or(ErrorKind::InvalidData)?.trim();
+    let Some(parent) = if_visible(pengine_host::processes::parent_of(process))? else { return Ok(None) };
     Ok(read_proc(parent, "comm")?.filter(|name| name == "pcs\n").map(|_| format!("pcs[{parent}]")))
 }
 
-/// A file about a process. None if the process has ended or is hidden.
-fn read_proc(process: &str, file: &str) -> io::Result<Option<String>> {
-    match fs::read(format!("/proc/{process}/{file}")) {
-        Ok(bytes) => Ok(Some(String::from_utf8_lossy(&bytes).into_owned())),
+fn read_proc(process: i32, file: &str) -> io::Result<Option<String>> {
+    let bytes = if_visible(fs::read(format!("/proc/{process}/{file}")))?;
+    Ok(bytes.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()))
+}
+
+/// What was read about a process. None if the process has ended or is hidden.
+fn if_visible<T>(read: io::Result<T>) -> io::Result<Option<T>> {
+    match read {
+        Ok(value) => Ok(Some(value)),
         Err(error) => match Errno::from_io_error(&error) {
             Some(Errno::NOENT | Errno::SRCH | Errno::ACCESS | Errno::PERM) => Ok(None),
             _ => Err(error),
