@@ -89,23 +89,15 @@ step_other_drills() { start_part_of_drills others; }
 step_upgrades() {
   prepare_drills
   $can_drill || return 0
-  local release folder names released=()
-  # Each release takes minutes to build, so the default is the last one.
-  for release in ${PENGINE_RELEASES:-73f3cc43}; do
-    if git cat-file -e "$release" 2>/dev/null; then
-      folder=$(nice tests/drills/build-released "$release")
-      released+=(--released "$folder")
-    else
-      skip "this copy lacks the commit $release, so upgrades from it are not tested"
-    fi
-  done
+  local release=73f3cc43 folder names
+  if ! git cat-file -e "$release" 2>/dev/null; then
+    skip "this copy lacks the commit $release, so upgrades from it are not tested"
+    return
+  fi
+  folder=$(nice tests/drills/build-released "$release")
   make_room_for_drills
   mapfile -t names < <(drills_of_upgrades --files-with-matches)
-  [ ${#released[@]} = 0 ] || start_drills check "${released[@]}" "${names[@]}"
-}
-
-step_all_upgrades() {
-  PENGINE_RELEASES="160d11f 684e2a44 73a44d80 0abdb427 73f3cc43" step_upgrades
+  start_drills check --released "$folder" "${names[@]}"
 }
 
 step_storms() {

@@ -59,7 +59,7 @@ step_manual() {
   while read -r page; do
     grep --quiet --fixed-strings "]($page)" docs/SUMMARY.md || { echo "docs/SUMMARY.md does not list $page"; exit 1; }
   done < <(find docs -name '*.md' ! -name SUMMARY.md -printf '%P\n')
-  # tests/links.rs checks that links lead to files, but the book has only the files in docs.
+  # tests/engine/links.rs checks that links lead to files, but the book has only the files in docs.
   if grep --line-number --fixed-strings '](../' docs/*.md || grep --line-number --fixed-strings '](../../' docs/*/*.md; then
     echo "these links leave docs, so they would be dead in the book"
     exit 1

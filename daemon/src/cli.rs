@@ -1,7 +1,5 @@
 //! The command line, and its defaults.
 
-pub use crate::former_paths::cli::*;
-
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
@@ -106,6 +104,10 @@ pub struct Cli {
     #[arg(long, value_name = "FILE", conflicts_with = "import")]
     pub(crate) check: Option<PathBuf>,
 
+    /// Print what speaks against 'pengine cluster restart-daemon' now, and start nothing; the file has the running cluster's CIB
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["import", "check", "forget_secrets"])]
+    pub(crate) check_restart: Option<PathBuf>,
+
     /// Delete this node's saved configurations, mask the passwords in its saved inputs, and start nothing; no daemon may run
     #[arg(long, conflicts_with_all = ["import", "check"])]
     pub(crate) forget_secrets: bool,
@@ -148,8 +150,8 @@ pub struct Options {
     pub generations: usize,
     /// How many inputs of transitions are kept.
     pub inputs: usize,
-    /// The port for metrics.
-    pub metrics: Option<u16>,
+    /// The address for metrics and health checks.
+    pub metrics: Option<SocketAddr>,
     /// The watchdog that resets the machine.
     pub watchdog: Option<PathBuf>,
     /// Where logs go.
@@ -248,7 +250,7 @@ impl Cli {
             most_agents: self.max_agents.map(usize::from),
             generations: self.generations.into(),
             inputs: self.archive.into(),
-            metrics: self.metrics.map(|address| address.port()),
+            metrics: self.metrics,
             watchdog: self.watchdog,
             log: LogTarget { format, file: self.log_file, verbosity: self.verbose },
         })

@@ -1,24 +1,18 @@
-//! The event loop. It passes events to the node, and carries out the node's effects.
+//! The event loop. It passes inputs to the node, and has its outputs carried out.
 
 use std::collections::HashMap;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use pengine::cib::TimeZone;
-use pengine::history::LogEntry;
-use pengine_control::{Event as ClusterEvent, Reply, Version};
+use pengine_control::{Event as ClusterEvent, Reply, Response};
+use pengine_controller::core::{ChannelEvent, Core, Now, ProcessExit, RequestId, metric};
+use pengine_node::{Input, Node, Output, Reliability};
 use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, sleep_until};
 
-use crate::alerts::Alert;
-use crate::core::{
-    ActionLogger, AgentCall, Attributes, CallId, ChannelEvent, Core, Now, ProcessExit, RequestId, Step, Successions, Tickets,
-    TransitionInput, metric,
-};
-use crate::inbox::{InboxReceiver, Input};
-use crate::node::{Glance, MemoEntry, Node, NodeEffect, NodeEvent, Reliability};
+use crate::inbox::{InboxReceiver, Incoming};
+use crate::inspection::Inspection;
 use crate::observability::{Durations, Notifier, Reloader, Signal, Signals, Watchdog, event_log};
-use crate::term::LastTerm;
-use crate::worker::InstanceChange;
+use crate::server::SbdLink;
 
 /// How many inputs are handled before the timers.
 const BATCH: usize = 64;
@@ -51,71 +45,25 @@ impl Clock {
     }
 }
 
-/// Carries out the effects of a node.
-pub trait EffectHandler {
-    /// Keeps what is known of an instance for the next run of the daemon.
-    fn keep_instance(&mut self, change: &InstanceChange);
-    /// Keeps the tickets for the next run of the daemon.
-    fn keep_tickets(&mut self, tickets: &Tickets);
-    /// Keeps the attributes of this node for the next run of the daemon.
-    fn keep_attributes(&mut self, attributes: &Attributes);
-    /// Adds to the memo for the next run of the daemon, before it returns.
-    #[doc(hidden)]
-    fn keep_memo(&mut self, _entry: &MemoEntry) {}
-    /// Keeps the successions of daemons, also over a reboot.
-    #[doc(hidden)]
-    fn keep_successions(&mut self, _successions: Successions) {}
-    /// Whether the memo has grown so long, or has missed so much, that it should be written anew.
-    #[doc(hidden)]
-    fn wants_snapshot(&self) -> bool {
-        false
-    }
-    /// Adds entries to the action log.
-    #[doc(hidden)]
-    fn log_actions(&mut self, _entries: Vec<LogEntry>) {}
-    /// Notes for how long sbd may keep the machine running. Returns when it needs to hear that again.
-    #[doc(hidden)]
-    fn note_fitness(&mut self, _fit_for: Duration) -> Option<Instant> {
-        None
-    }
-    /// Calls an agent.
-    fn call(&mut self, call: AgentCall);
-    /// Cancels a call.
-    fn cancel(&mut self, call: CallId);
-    /// Takes the receiver of the exits of the processes of resources, if it watches them.
-    fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<ProcessExit>> {
-        None
-    }
-    /// Takes the receiver of what happens on the channels to remote nodes, if it has any.
-    fn take_channel_events(&mut self) -> Option<mpsc::UnboundedReceiver<(String, ChannelEvent)>> {
-        None
-    }
-    /// Takes the receiver of the functions that want to read the node, if there are any.
-    #[doc(hidden)]
-    fn take_glances(&mut self) -> Option<mpsc::Receiver<Glance>> {
-        None
-    }
-    /// Saves a configuration.
-    fn save(&mut self, version: Version, xml: String);
-    /// Keeps the input of a transition.
-    fn archive(&mut self, transition: u32, xml: String);
-    /// Keeps an input that is split into parts.
-    fn archive_input(&mut self, input: TransitionInput) {
-        self.archive(input.transition, input.xml());
-    }
-    /// Keeps the number of a term.
-    fn keep_term(&mut self, last: LastTerm);
-    /// Keeps a replaced configuration.
-    fn keep_aside(&mut self, version: Version, xml: String);
-    /// Sends a part of a message to the cluster.
-    fn send(&mut self, part: Vec<u8>);
-    /// Calls an alert agent, and doesn't wait for it.
-    fn alert(&mut self, alert: Alert);
+/// Carries out the outputs of a node that don't concern the loop itself.
+pub(crate) trait EffectHandler {
+    /// Returns an input if the node has to get it as soon as all its outputs are carried out.
+    fn carry_out(&mut self, output: Output) -> Option<Input>;
+}
+
+/// What reaches the node beside its inbox. These come later, so that a result that has arrived is never overtaken.
+#[derive(Default)]
+pub(crate) struct Sources {
+    /// What happens on the channels to remote nodes.
+    pub(crate) channels: Option<mpsc::UnboundedReceiver<(String, ChannelEvent)>>,
+    /// The exits of the processes of resources.
+    pub(crate) exits: Option<mpsc::UnboundedReceiver<ProcessExit>>,
+    pub(crate) inspections: Option<mpsc::Receiver<Inspection>>,
 }
 
 /// Why the loop ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Exit {
+pub(crate) enum Exit {
     /// Everything is done.
     Finished,
     /// The daemon must not wait for that.
@@ -123,15 +71,14 @@ pub enum Exit {
 }
 
 /// A node, and what is around it.
-#[derive(Debug)]
-pub struct EventLoop<N, H> {
+pub(crate) struct EventLoop<H> {
     /// The state machine of the node.
-    pub node: N,
+    pub node: Node,
     /// Its clock.
     pub clock: Clock,
     /// Carries out its effects.
     pub effect_handler: H,
-    /// Its events and requests, and where its own events go.
+    /// Its inputs and calls, and where its events go.
     pub receiver: InboxReceiver,
     /// Tells the service manager the state of the daemon.
     pub notifier: Notifier,
@@ -141,17 +88,14 @@ pub struct EventLoop<N, H> {
     pub leave_running: bool,
     /// Resets the machine if the event loop hangs, or if other nodes can't rely on this one.
     pub watchdog: Option<Watchdog>,
+    /// Tells sbd for how long it may keep the machine running.
+    pub sbd: Option<SbdLink>,
 }
 
-impl<N: Node, H: EffectHandler> EventLoop<N, H> {
+impl<H: EffectHandler> EventLoop<H> {
     /// Runs until everything is done, or until the daemon must end at once.
-    pub async fn run(self, signals: Signals) -> (Exit, H) {
-        let (ended, parts) = self.run_to_end(signals).await;
-        (ended, parts.effect_handler)
-    }
-
-    /// Like [`Self::run`], but returns all parts.
-    pub(crate) async fn run_to_end(self, mut signals: Signals) -> (Exit, Self) {
+    pub(crate) async fn run(self, mut signals: Signals, sources: Sources) -> (Exit, Self) {
+        let Sources { mut channels, mut exits, mut inspections } = sources;
         let mut running = RunningLoop {
             next_keep_alive: self.notifier.keep_alive().map(|_| Instant::now()),
             next_fitness: Some(Instant::now()),
@@ -162,13 +106,8 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
             is_stopping: false,
             ended: None,
         };
-        // This switches the logger on before the first event.
-        running.parts.node.action_logger();
         let mut zone = crate::time_zone::follow();
-        running.set_time_zone(&zone.borrow_and_update());
-        let mut exits = running.parts.effect_handler.take_exits();
-        let mut channels = running.parts.effect_handler.take_channel_events();
-        let mut glances = running.parts.effect_handler.take_glances();
+        running.handle(Input::TimeZoneChanged(zone.borrow_and_update().clone()));
         let mut waiting = Vec::with_capacity(BATCH);
         loop {
             let due = running.next_due();
@@ -176,18 +115,23 @@ impl<N: Node, H: EffectHandler> EventLoop<N, H> {
             tokio::select! {
                 biased;
                 signal = signals.next() => running.handle_signal(signal),
-                Ok(()) = zone.changed() => running.set_time_zone(&zone.borrow_and_update()),
-                1.. = running.parts.receiver.inputs.recv_many(&mut waiting, BATCH) => waiting.drain(..).for_each(|input| running.handle_input(input)),
-                Some((remote, event)) = async { channels.as_mut()?.recv().await } => running.handle_channel_event(&remote, event),
-                Some(exit) = async { exits.as_mut()?.recv().await } => running.parts.node.note_exit(running.parts.clock.now(), exit),
-                Some(glance) = async { glances.as_mut()?.recv().await } => running.handle_glance(glance),
+                Ok(()) = zone.changed() => running.handle(Input::TimeZoneChanged(zone.borrow_and_update().clone())),
+                1.. = running.parts.receiver.inputs.recv_many(&mut waiting, BATCH) => {
+                    for incoming in waiting.drain(..) {
+                        running.handle_incoming(incoming);
+                    }
+                }
+                Some((remote, event)) = async { channels.as_mut()?.recv().await } => running.handle(Input::Channel(remote, event)),
+                Some(exit) = async { exits.as_mut()?.recv().await } => running.handle(Input::ProcessExited(exit)),
+                Some(inspection) = async { inspections.as_mut()?.recv().await } => running.inspect(inspection),
                 () = until(due) => {}
             }
             running.handle_timers();
             // A node that is never idle must still answer its health checks, or it would lose its clients.
-            if let Some(glances) = &mut glances {
-                for _ in 0..glances.len() {
-                    glances.try_recv().into_iter().for_each(|glance| running.handle_glance(glance));
+            if let Some(inspections) = &mut inspections {
+                for _ in 0..inspections.len() {
+                    let Ok(inspection) = inspections.try_recv() else { break };
+                    running.inspect(inspection);
                 }
             }
             if let Some(ended) = running.ended {
@@ -206,10 +150,10 @@ async fn until(moment: Option<Instant>) {
 }
 
 /// The state of a running event loop.
-struct RunningLoop<N, H> {
-    parts: EventLoop<N, H>,
+struct RunningLoop<H> {
+    parts: EventLoop<H>,
     /// Requests without an answer.
-    open_requests: HashMap<RequestId, oneshot::Sender<Reply>>,
+    open_requests: HashMap<RequestId, oneshot::Sender<Response>>,
     last_request: u64,
     durations: Durations,
     is_stopping: bool,
@@ -220,17 +164,13 @@ struct RunningLoop<N, H> {
     ended: Option<Exit>,
 }
 
-impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
+impl<H: EffectHandler> RunningLoop<H> {
     fn next_due(&self) -> Option<Instant> {
         let deadline = self.parts.node.deadline().map(|deadline| self.parts.clock.at(deadline));
         [deadline, self.next_keep_alive, self.next_fitness, self.parts.watchdog.as_ref().map(Watchdog::due)]
             .into_iter()
             .flatten()
             .min()
-    }
-
-    fn set_time_zone(&mut self, zone: &TimeZone) {
-        self.parts.node.set_time_zone(self.parts.clock.now(), zone);
     }
 
     /// Stops the watchdog. If the others may be waiting for a reset, it goes on.
@@ -263,15 +203,16 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
             self.next_keep_alive = self.parts.notifier.keep_alive().map(|interval| now + interval);
         }
         if self.parts.node.deadline().is_some_and(|deadline| deadline <= self.parts.clock.now().monotonic_ms) {
-            self.handle(NodeEvent::Tick);
+            self.handle(Input::Tick);
         }
-        self.next_fitness = self.parts.effect_handler.note_fitness(self.parts.node.fitness_for_sbd(self.parts.clock.now()));
+        self.next_fitness =
+            self.parts.sbd.as_ref().and_then(|sbd| sbd.note(self.parts.node.fitness_for_sbd(self.parts.clock.now())));
     }
 
-    fn handle_glance(&mut self, glance: Glance) {
+    fn inspect(&mut self, inspection: Inspection) {
         // A node that ends has given up its lease.
         if self.ended.is_none() {
-            glance(&mut self.parts.node, self.parts.clock.now());
+            inspection(&mut self.parts.node, self.parts.clock.now());
         }
     }
 
@@ -282,31 +223,21 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
             Signal::Stop => {
                 self.is_stopping = true;
                 self.parts.notifier.stopping();
-                self.handle(NodeEvent::Stop { leave_running: self.parts.leave_running });
+                self.handle(Input::Stop { leave_running: self.parts.leave_running });
             }
         }
     }
 
-    fn handle_input(&mut self, input: Input) {
-        match input {
-            Input::Event(event) => self.handle(event),
-            Input::Request(request, answer) => {
-                let id = self.add_request(answer);
-                self.handle(NodeEvent::Request(id, request));
-            }
-            Input::UserRequest(source, request, answer) => {
-                let id = self.add_request(answer);
-                self.handle(NodeEvent::UserRequest(source, id, request));
+    fn handle_incoming(&mut self, incoming: Incoming) {
+        match incoming {
+            Incoming::Input(input) => self.handle(input),
+            Incoming::Call(call, answer) => {
+                self.last_request += 1;
+                let request = RequestId(self.last_request);
+                self.open_requests.insert(request, answer);
+                self.handle(Input::Call(request, call));
             }
         }
-    }
-
-    /// Adds a request, and returns its number.
-    fn add_request(&mut self, answer: oneshot::Sender<Reply>) -> RequestId {
-        self.last_request += 1;
-        let id = RequestId(self.last_request);
-        self.open_requests.insert(id, answer);
-        id
     }
 
     /// The metrics that only this node serves. The coordinator's grow with the cluster, and would burden corosync.
@@ -316,65 +247,47 @@ impl<N: Node, H: EffectHandler> RunningLoop<N, H> {
         role + &self.durations.metrics(self.parts.clock.now().monotonic_ms) + &of_cluster.unwrap_or_default()
     }
 
-    fn handle(&mut self, event: NodeEvent) {
-        if let NodeEvent::CallEnded(call, result) = &event {
+    fn handle(&mut self, input: Input) {
+        if let Input::CallEnded(call, result) = &input {
             self.durations.note_result(self.parts.clock.now().monotonic_ms, *call, result);
         }
+        // Only one input follows at once, so a memo that can't be written doesn't keep the loop busy.
+        if let Some(next) = self.pass_to_node(input) {
+            self.pass_to_node(next);
+        }
+    }
+
+    /// Returns the input that has to follow, if there is one.
+    fn pass_to_node(&mut self, input: Input) -> Option<Input> {
         // After the end nothing is handled any more.
-        if self.ended.is_none() {
-            let Step { effects, inputs } = self.parts.node.step(self.parts.clock.now(), event);
-            inputs.into_iter().for_each(|input| self.parts.effect_handler.archive_input(input));
-            self.handle_effects(effects);
+        if self.ended.is_some() {
+            return None;
         }
-    }
-
-    fn handle_channel_event(&mut self, remote: &str, event: ChannelEvent) {
-        let effects = self.parts.node.handle_channel_event(self.parts.clock.now(), remote, event);
-        self.handle_effects(effects);
-    }
-
-    fn handle_effects(&mut self, effects: Vec<NodeEffect>) {
-        if let Some(memo) = self.parts.node.take_memo(self.parts.effect_handler.wants_snapshot()) {
-            self.parts.effect_handler.keep_memo(&memo);
-        }
-        if let Some(entries) = self.parts.node.action_logger().map(ActionLogger::take).filter(|entries| !entries.is_empty()) {
-            self.parts.effect_handler.log_actions(entries);
-        }
-        effects.into_iter().for_each(|effect| self.handle_effect(effect));
-        if let Some(successions) = self.parts.node.take_successions() {
-            self.parts.effect_handler.keep_successions(successions);
-        }
-    }
-
-    fn handle_effect(&mut self, effect: NodeEffect) {
-        match effect {
-            NodeEffect::KeepInstance(change) => self.parts.effect_handler.keep_instance(&change),
-            NodeEffect::KeepTickets(tickets) => self.parts.effect_handler.keep_tickets(&tickets),
-            NodeEffect::KeepAttributes(attributes) => self.parts.effect_handler.keep_attributes(&attributes),
-            NodeEffect::Call(call) => {
-                self.durations.note_call(&call);
-                self.parts.effect_handler.call(call);
-            }
-            NodeEffect::Cancel(call) => self.parts.effect_handler.cancel(call),
-            NodeEffect::Save { version, xml } => self.parts.effect_handler.save(version, xml),
-            NodeEffect::Archive { transition, xml } => self.parts.effect_handler.archive(transition, xml),
-            NodeEffect::KeepTerm(last) => self.parts.effect_handler.keep_term(last),
-            NodeEffect::KeepAside { version, xml } => self.parts.effect_handler.keep_aside(version, xml),
-            NodeEffect::Send(part) => self.parts.effect_handler.send(part),
-            NodeEffect::Reply(request, mut reply) => {
-                if let Some(answer) = self.open_requests.remove(&request) {
-                    if let Reply::Metrics { text } = &mut reply {
-                        *text += &self.own_metrics();
+        let mut next = None;
+        for output in self.parts.node.handle(self.parts.clock.now(), input) {
+            match output {
+                Output::Answer(request, response) => self.answer(request, *response),
+                Output::Publish(event) => self.publish(event),
+                Output::Exit => self.ended = Some(Exit::Finished),
+                Output::Abort => self.ended = Some(Exit::Immediate),
+                output => {
+                    if let Output::Call(call) = &output {
+                        self.durations.note_call(call);
                     }
-                    // The one who asked may have disconnected.
-                    let _ = answer.send(reply);
+                    next = self.parts.effect_handler.carry_out(output);
                 }
             }
-            NodeEffect::Publish(event) => self.publish(event),
-            NodeEffect::Alert(alert) => self.parts.effect_handler.alert(*alert),
-            NodeEffect::Exit => self.ended = Some(Exit::Finished),
-            NodeEffect::Abort => self.ended = Some(Exit::Immediate),
         }
+        next
+    }
+
+    fn answer(&mut self, request: RequestId, mut response: Response) {
+        let Some(client) = self.open_requests.remove(&request) else { return };
+        if let Reply::Metrics { text } = &mut response.reply {
+            *text += &self.own_metrics();
+        }
+        // The one who asked may have disconnected.
+        let _ = client.send(response);
     }
 
     /// Publishes an event to the log, to the service manager and to followers.
@@ -398,12 +311,12 @@ mod tests {
 
     use pengine::Cib;
     use pengine_control::{Change, CibChange, Happening, Refusal, Request};
+    use pengine_controller::core::{Member, Membership};
+    use pengine_node::{Mode, SbdDisks, Settings, Stored};
 
     use super::*;
-    use crate::core::{Member, Membership, Settings};
     use crate::inbox::Inbox;
     use crate::observability::Logging;
-    use crate::standalone::StandaloneNode;
 
     const CIB: &str = r#"<cib validate-with="pacemaker-4.0"><configuration>
         <crm_config/><nodes/><resources/><constraints/>
@@ -413,63 +326,63 @@ mod tests {
     struct Quick(Inbox);
 
     impl EffectHandler for Quick {
-        fn keep_instance(&mut self, _: &InstanceChange) {}
-        fn keep_tickets(&mut self, _: &Tickets) {}
-        fn keep_attributes(&mut self, _: &Attributes) {}
-        fn call(&mut self, call: AgentCall) {
-            unreachable!("{call:?}");
+        fn carry_out(&mut self, output: Output) -> Option<Input> {
+            assert!(!matches!(output, Output::Call(_) | Output::Cancel(_)), "{output:?}");
+            if let Output::Save { version, .. } = output {
+                let inbox = self.0.clone();
+                tokio::spawn(async move { inbox.send(Input::Saved(version, Ok(()))).await });
+            }
+            None
         }
-
-        fn cancel(&mut self, call: CallId) {
-            unreachable!("{call:?}");
-        }
-
-        fn save(&mut self, version: Version, _: String) {
-            let inbox = self.0.clone();
-            tokio::spawn(async move { inbox.send(NodeEvent::Saved(version, Ok(()))).await });
-        }
-
-        fn archive(&mut self, _: u32, _: String) {}
-
-        fn keep_term(&mut self, _: LastTerm) {}
-
-        fn keep_aside(&mut self, _: Version, _: String) {}
-
-        fn send(&mut self, _: Vec<u8>) {}
-
-        fn alert(&mut self, _: Alert) {}
     }
 
-    fn event_loop(notifier: Notifier) -> (EventLoop<StandaloneNode, Quick>, Inbox) {
+    fn event_loop(notifier: Notifier) -> (EventLoop<Quick>, Inbox) {
         let (inbox, receiver) = Inbox::new();
         let clock = Clock::start();
         let settings = Settings {
-            node: "alice".to_owned(),
-            node_id: "1".to_owned(),
-            node_limit: 0,
+            name: "alice".to_owned(),
+            mode: Mode::Standalone { id: "1".to_owned() },
             run_id: "this".to_owned(),
-            has_cluster: false,
+            boot: "boot".to_owned(),
+            action_limit: 0,
+            start_state: None,
+            watchdog_ms: None,
+            sbd_disks: SbdDisks::Unknown,
+            runs_remotes: true,
         };
-        let node = StandaloneNode::new(settings, &Cib::parse(CIB).unwrap(), clock.now()).unwrap();
+        let node = Node::new(settings, Stored::only(&Cib::parse(CIB).unwrap()), clock.now()).unwrap();
         let reloader = Reloader { inbox: inbox.clone(), file: None, logging: Logging::none() };
         let effect_handler = Quick(inbox.clone());
-        (EventLoop { node, clock, effect_handler, receiver, notifier, reloader, leave_running: false, watchdog: None }, inbox)
+        (
+            EventLoop {
+                node,
+                clock,
+                effect_handler,
+                receiver,
+                notifier,
+                reloader,
+                leave_running: false,
+                watchdog: None,
+                sbd: None,
+            },
+            inbox,
+        )
     }
 
     #[tokio::test]
     async fn requests_and_events_are_served_until_the_end() {
         let (event_loop, inbox) = event_loop(Notifier::from_environment());
         let mut events = inbox.follow();
-        let end = tokio::spawn(event_loop.run(Signals::listen().unwrap()));
+        let end = tokio::spawn(event_loop.run(Signals::listen().unwrap(), Sources::default()));
         let alice = Member { name: "alice".to_owned(), id: "1".to_owned() };
-        inbox.send(NodeEvent::MembershipChanged(Membership { members: vec![alice], quorum: true })).await;
+        inbox.send(Input::MembershipChanged(Membership { members: vec![alice], quorum: true })).await;
         let change = Change::Cib(CibChange::Replace { xml: CIB.replace("<cib ", "<cib epoch=\"7\" "), base: None });
         let reply = inbox.request(Request::Change { change, dry_run: false }).await;
         assert!(matches!(reply, Reply::Changed { .. }), "{reply:?}");
         assert!(matches!(events.recv().await.unwrap().what, Happening::Configured { .. }));
         let Reply::Status(status) = inbox.request(Request::Status).await else { unreachable!() };
         assert!(status.have_quorum && status.nodes[0].name == "alice");
-        inbox.send(NodeEvent::Stop { leave_running: false }).await;
+        inbox.send(Input::Stop { leave_running: false }).await;
         assert_eq!(end.await.unwrap().0, Exit::Finished);
         assert_eq!(inbox.request(Request::Status).await, Reply::Refused(Refusal::ShuttingDown));
     }
@@ -480,13 +393,13 @@ mod tests {
         let manager = UnixDatagram::bind(folder.path().join("notify")).unwrap();
         let notifier = Notifier::to(&folder.path().join("notify"), Duration::from_millis(1)).unwrap();
         let (event_loop, inbox) = event_loop(notifier);
-        let end = tokio::spawn(event_loop.run(Signals::listen().unwrap()));
+        let end = tokio::spawn(event_loop.run(Signals::listen().unwrap(), Sources::default()));
         let heard = tokio::task::spawn_blocking(move || {
             let mut words = [0; 16];
             (0..3).map(|_| manager.recv(&mut words).map(|length| words[..length].to_vec())).collect::<Result<Vec<_>, _>>()
         });
         assert_eq!(heard.await.unwrap().unwrap(), [b"WATCHDOG=1"; 3]);
-        inbox.send(NodeEvent::Stop { leave_running: true }).await;
+        inbox.send(Input::Stop { leave_running: true }).await;
         assert_eq!(end.await.unwrap().0, Exit::Finished);
     }
 }

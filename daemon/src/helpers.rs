@@ -24,7 +24,7 @@ pub(crate) fn run(words: &[OsString]) -> Option<ExitCode> {
             if pengine_tools::is_part_of_operation() {
                 survive_hangups();
             }
-            return crate::tools::run(words);
+            return pengine_tools::run(words);
         }
     };
     survive_hangups();

@@ -1,17 +1,15 @@
-//! The queue of events and requests for the node. It is bounded.
-
-pub use crate::former_paths::inbox::*;
+//! The queue of inputs and calls for the node. It is bounded.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use pengine_control::{Event as ClusterEvent, Refusal, Reply, Request};
+use pengine_control::{Event as ClusterEvent, Refusal, Reply, Request, Response};
+use pengine_controller::core::Call;
 use pengine_host::agents::PrivateParameters;
+use pengine_node::Input;
 use tokio::sync::{broadcast, mpsc, oneshot};
 
-use crate::core::RequestSource;
-use crate::node::NodeEvent;
-use crate::shared_reads::{Question, SharedReads};
+use crate::shared_reads::SharedReads;
 use crate::tool_waits::ToolWaits;
 
 /// The longest pause between two answers to the same question.
@@ -23,21 +21,19 @@ const MAX_INPUTS: usize = 256;
 /// How many events a follower may be behind before it misses some.
 const MAX_EVENTS: usize = 1024;
 
-/// An input for the node.
+/// What waits for the node.
 #[derive(Debug)]
-pub enum Input {
-    /// An event.
-    Event(NodeEvent),
-    /// A request of the daemon itself, and where its answer goes.
-    Request(Request, oneshot::Sender<Reply>),
-    /// The same from somebody else. The server has checked that they may request it.
-    UserRequest(RequestSource, Request, oneshot::Sender<Reply>),
+pub enum Incoming {
+    /// Something has happened.
+    Input(Input),
+    /// A call, and where its answer goes. The server has checked that its caller may make it.
+    Call(Box<Call>, oneshot::Sender<Response>),
 }
 
-/// Sends events and requests to the node. Clones have the same node.
+/// Sends inputs and calls to the node. Clones have the same node.
 #[derive(Debug, Clone)]
 pub struct Inbox {
-    inputs: mpsc::Sender<Input>,
+    inputs: mpsc::Sender<Incoming>,
     events: broadcast::Sender<ClusterEvent>,
     private: Arc<PrivateParameters>,
     reads: Arc<SharedReads>,
@@ -75,38 +71,38 @@ impl Inbox {
     }
 
     /// Sends an event. It is dropped if the event loop has ended.
-    pub async fn send(&self, event: NodeEvent) {
-        let _ = self.inputs.send(Input::Event(event)).await;
+    pub async fn send(&self, event: Input) {
+        let _ = self.inputs.send(Incoming::Input(event)).await;
     }
 
     /// Like [`Self::send`], for threads outside the runtime.
-    pub fn send_blocking(&self, event: NodeEvent) {
-        let _ = self.inputs.blocking_send(Input::Event(event));
+    pub fn send_blocking(&self, event: Input) {
+        let _ = self.inputs.blocking_send(Incoming::Input(event));
     }
 
     /// Sends a request of the daemon itself, and waits for the answer.
     pub async fn request(&self, request: Request) -> Reply {
-        self.wait(|answer| Input::Request(request, answer)).await
+        self.wait(request.into()).await.reply
     }
 
-    /// Like [`Self::request`], for somebody else.
-    pub async fn request_as(&self, source: RequestSource, request: Request) -> Reply {
-        if !SharedReads::may_share(&request) {
-            return self.wait(|answer| Input::UserRequest(source, request, answer)).await;
+    /// Sends the call of a client, and waits for the answer.
+    pub async fn call(&self, call: Call) -> Response {
+        if !SharedReads::may_share(&call) {
+            return self.wait(call).await;
         }
-        let (question, (waiter, reply)) = ((source, request), oneshot::channel());
-        if self.reads.join(&question, waiter) {
+        let (waiter, response) = oneshot::channel();
+        if self.reads.join(&call, waiter) {
             // The others need their answers even if this client disconnects.
-            tokio::spawn(self.clone().answer_all(question));
+            tokio::spawn(self.clone().answer_all(call));
         }
-        reply.await.unwrap_or(Reply::Refused(Refusal::ShuttingDown))
+        response.await.unwrap_or_else(|_| shutting_down())
     }
 
     /// Asks the node for as long as clients wait for the answer to a question.
-    async fn answer_all(self, question: Question) {
+    async fn answer_all(self, question: Call) {
         loop {
-            let (waiters, began, (source, request)) = (self.reads.take(&question), Instant::now(), question.clone());
-            let reply = self.wait(|answer| Input::UserRequest(source, request, answer)).await;
+            let (waiters, began) = (self.reads.take(&question), Instant::now());
+            let reply = self.wait(question.clone()).await;
             let goes_on = self.reads.goes_on(&question);
             for waiter in waiters {
                 // The client may have disconnected.
@@ -120,13 +116,11 @@ impl Inbox {
         }
     }
 
-    async fn wait(&self, input: impl FnOnce(oneshot::Sender<Reply>) -> Input) -> Reply {
-        let (answer, reply) = oneshot::channel();
-        let refusal = Reply::Refused(Refusal::ShuttingDown);
-        match self.inputs.send(input(answer)).await {
-            Ok(()) => reply.await.unwrap_or(refusal),
-            Err(_) => refusal,
-        }
+    async fn wait(&self, call: Call) -> Response {
+        let (answer, response) = oneshot::channel();
+        // If the event loop has ended, this drops the sender of the answer.
+        let _ = self.inputs.send(Incoming::Call(Box::new(call), answer)).await;
+        response.await.unwrap_or_else(|_| shutting_down())
     }
 
     /// The events that are published from now on.
@@ -136,11 +130,15 @@ impl Inbox {
     }
 }
 
+fn shutting_down() -> Response {
+    Reply::Refused(Refusal::ShuttingDown).into()
+}
+
 /// The other end of an [`Inbox`].
 #[derive(Debug)]
 pub struct InboxReceiver {
-    /// Events and requests for the node.
-    pub inputs: mpsc::Receiver<Input>,
+    /// Inputs and calls for the node.
+    pub inputs: mpsc::Receiver<Incoming>,
     /// Where the node's events go.
     pub events: broadcast::Sender<ClusterEvent>,
 }
@@ -154,8 +152,9 @@ mod tests {
     async fn a_request_gets_its_answer() {
         let (inbox, mut receiver) = Inbox::new();
         let requester = tokio::spawn(async move { inbox.request(Request::Metrics).await });
-        let Some(Input::Request(Request::Metrics, answer)) = receiver.inputs.recv().await else { unreachable!() };
-        answer.send(Reply::Following).unwrap();
+        let Some(Incoming::Call(call, answer)) = receiver.inputs.recv().await else { unreachable!() };
+        assert_eq!(*call, Request::Metrics.into());
+        answer.send(Reply::Following.into()).unwrap();
         assert_eq!(requester.await.unwrap(), Reply::Following);
     }
 
@@ -165,15 +164,15 @@ mod tests {
         let (inbox, mut receiver) = Inbox::new();
         let ask = || {
             let inbox = inbox.clone();
-            tokio::spawn(async move { inbox.request_as(RequestSource::default(), Request::Metrics).await })
+            tokio::spawn(async move { inbox.call(Request::Metrics.into()).await })
         };
-        let reply = |text: &str| Reply::Metrics { text: text.to_owned() };
+        let reply = |text: &str| Response::from(Reply::Metrics { text: text.to_owned() });
         let first = ask();
-        let Some(Input::UserRequest(.., answer)) = receiver.inputs.recv().await else { unreachable!() };
+        let Some(Incoming::Call(_, answer)) = receiver.inputs.recv().await else { unreachable!() };
         let later = [ask(), ask(), ask()];
         tokio::task::yield_now().await;
         answer.send(reply("old")).unwrap();
-        let Some(Input::UserRequest(.., answer)) = receiver.inputs.recv().await else { unreachable!() };
+        let Some(Incoming::Call(_, answer)) = receiver.inputs.recv().await else { unreachable!() };
         answer.send(reply("new")).unwrap();
         assert_eq!(first.await.unwrap(), reply("old"));
         for client in later {
@@ -187,7 +186,7 @@ mod tests {
         let (inbox, receiver) = Inbox::new();
         let mut events = inbox.follow();
         drop(receiver);
-        inbox.send(NodeEvent::Tick).await;
+        inbox.send(Input::Tick).await;
         assert_eq!(inbox.request(Request::Status).await, Reply::Refused(Refusal::ShuttingDown));
         assert!(events.try_recv().is_err());
     }

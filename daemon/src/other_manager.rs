@@ -68,7 +68,7 @@ fn is_served_by_cluster(name: &str) -> io::Result<bool> {
     if owner.is_root() || owner == rustix::process::geteuid() {
         return Ok(true);
     }
-    Ok(User::try_named("hacluster")?.is_some_and(|user| user.id == owner.as_raw()))
+    Ok(User::named("hacluster")?.is_some_and(|user| user.id == owner.as_raw()))
 }
 
 #[cfg(test)]

@@ -6,10 +6,10 @@ use std::path::Path;
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::fencing::WatchdogObstacle;
 use pengine::{Cib, CibError};
+use pengine_controller::core::{self, Agent, AgentClass, ClusterOption, WatchdogFlaw, unsupported_resources, watchdog_problem};
 use pengine_host::ipc::FILE_SOCKETS;
 
 use crate::cli::Options;
-use crate::core::{self, Agent, AgentClass, ClusterOption, WatchdogFlaw, unsupported_resources, watchdog_problem};
 use crate::executor::{ExecutorSettings, why_no_fence_agent};
 use crate::mode::{Mode, ModeError};
 use crate::observability::Watchdog;

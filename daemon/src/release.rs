@@ -10,16 +10,16 @@ use std::time::Duration;
 use pengine::fencing::ReleaseStage;
 use pengine::wanted::ConfigurationView;
 use pengine::{Cib, CibError, Settings};
+use pengine_controller::core::{AgentCall, CallEnd, CallId};
+use pengine_controller::worker::{InstanceChange, StartedInstance};
 use tokio::task::JoinSet;
 use tokio::time::{sleep, timeout};
 use tracing::{error, info, warn};
 
-use crate::core::{AgentCall, CallEnd, CallId};
 use crate::disk::{InstanceStore, RuntimeChange, RuntimeFile, RuntimeWriter};
 use crate::executor::{Executor, ExecutorSettings};
 use crate::inbox::Inbox;
 use crate::observability::Notifier;
-use crate::worker::{InstanceChange, StartedInstance};
 
 /// The runtime file that has the name of the node while these stops are under way. Without corosync, the next daemon can't find it out.
 pub(crate) const UNFINISHED: &str = "release";
@@ -143,7 +143,7 @@ pub(crate) async fn finish_earlier(settings: &ExecutorSettings, cib: &Cib, notif
     // One more attempt is enough. Otherwise a stop that outlasts the service manager's patience would prevent every start.
     unfinished.keep(&None);
     // After a reboot this removes the records of instances, so they are read afterwards.
-    let executor = Executor::new(settings.clone(), Inbox::new().0)?;
+    let executor = Executor::new(settings.clone(), Inbox::new().0, None)?;
     let (store, instances) = InstanceStore::open(&settings.state)?;
     let stopped = |resource: &str| store.keep(&InstanceChange::Stopped(resource.to_owned()));
     if !instances.is_empty() {

@@ -6,12 +6,12 @@ use std::time::Duration;
 use std::{fs, io};
 
 use pengine::cib::{parse_bool, parse_interval_ms};
+use pengine_controller::core::SbdTimes;
 use pengine_host::sbd::{Options, delay_s, timeout_in_header};
 use tokio::process::Command;
 use tokio::time::timeout;
 use tracing::warn;
 
-use crate::core::SbdTimes;
 use crate::observability::watchdog_timeout_s;
 
 const PID_FILE: &str = "run/sbd.pid";

@@ -2,60 +2,46 @@
 
 use std::ffi::OsString;
 use std::io::{self, Write as _};
-use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::Duration;
 
 use clap::{CommandFactory, Parser};
-use pengine::history::LogEntry;
 use pengine::{Cib, CibError};
-use pengine_control::{Version, exit_status};
+use pengine_control::exit_status;
+use pengine_controller::core::{Banishment, Member, StartState, Tickets};
 use pengine_host::agents::{AgentCatalog, PrivateParameters};
-#[cfg(feature = "corosync")]
-use tokio::sync::watch;
-use tokio::sync::{mpsc, oneshot};
+use pengine_node::lineage::Lineage;
+use pengine_node::recovery::Migration;
+use pengine_node::{Node, Reliability, SbdDisks, Settings, Stored};
+use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
 use tracing::{error, info, warn};
 
-use crate::alerts::Alert;
 use crate::cli::{Cli, Options, ProcessContext, UsageError};
-#[cfg(feature = "corosync")]
-use crate::cluster;
-use crate::core::{AgentCall, Attributes, Banishment, CallId, Member, Settings, Successions, Tickets, TransitionInput};
-#[cfg(feature = "corosync")]
-use crate::core::{CorosyncState, StartState};
 use crate::disk::{
-    self, ActionLogWriter, Archive, CibFile, Disk, EvidenceStore, InstanceStore, Lock, PacemakerFile, RuntimeChange, RuntimeFile,
-    RuntimeWriter, Store,
+    self, ActionLogWriter, Archive, CibFile, Disk, EvidenceStore, InstanceStore, Lock, PacemakerFile, RuntimeFile, RuntimeWriter,
+    Store,
 };
-use crate::event_loop::{Clock, EffectHandler, EventLoop, Exit};
-use crate::executor::{AlertRunner, Executor, ExecutorSettings, Sharing, forget_memo, running_program};
-use crate::helpers;
+use crate::event_loop::{Clock, EventLoop, Exit, Sources};
+use crate::executor::{self, AlertRunner, Executor, ExecutorSettings, Sharing, forget_memo, running_program};
 use crate::inbox::Inbox;
+use crate::inspection::Inspections;
+use crate::machine::{Machine, Network};
 use crate::membership::{self, InputSource, Standalone};
 #[cfg(feature = "corosync")]
 use crate::membership::{Corosync, CorosyncError};
-use crate::memory;
 use crate::mode::{COROSYNC, Mode, ModeError};
-use crate::node::{Glance, Glances, MemoEntry, Node, Reliability, SbdDisks};
 use crate::observability::{
     IncidentRecords, IncidentReporter, Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError,
 };
-use crate::open_files;
-use crate::other_manager;
-use crate::preflight;
 use crate::release::{self, RunningInstances};
 use crate::sbd::Sbd;
 use crate::server::{Ending, PacemakerSockets, SbdLink, Server};
-use crate::standalone::StandaloneNode;
-use crate::term::LastTerm;
-use crate::usage;
-use crate::worker::InstanceChange;
+use crate::{helpers, memory, open_files, other_manager, preflight, restart_check, usage};
 
 /// The variable that says in which state the node joins (NODE-38).
-#[cfg(feature = "corosync")]
 const START_STATE: &str = "PCMK_node_start_state";
 
 /// The exit status after which the service manager must not start the daemon again.
@@ -88,7 +74,6 @@ enum StartError {
     #[cfg(feature = "corosync")]
     #[error(transparent)]
     Corosync(#[from] CorosyncError),
-    #[cfg(feature = "corosync")]
     #[error("{START_STATE} is '{0}'; set it to standby, online or default")]
     StartState(String),
     #[error(
@@ -116,25 +101,17 @@ impl StartError {
     }
 }
 
-/// Runs the daemon with a command line.
-#[must_use]
-pub fn run(words: &[OsString]) -> ExitCode {
-    run_with_helpers(words, None)
-}
-
-/// Like [`run`], for the program `pengined`, which also starts itself as its helpers.
-#[doc(hidden)]
+/// Runs the program `pengined`, which also starts itself as its helpers.
 #[must_use]
 pub fn main(words: &[OsString]) -> ExitCode {
-    helpers::run(words).unwrap_or_else(|| run_with_helpers(words, running_program()))
-}
-
-fn run_with_helpers(words: &[OsString], program: Option<PathBuf>) -> ExitCode {
+    if let Some(status) = helpers::run(words) {
+        return status;
+    }
     let cli = match Cli::try_parse_from(words) {
         Ok(cli) => cli,
         Err(error) => return usage::report(&error),
     };
-    match run_daemon(cli, program) {
+    match run_daemon(cli, running_program()) {
         Ok(status) => status,
         Err(error) => {
             // The log may go elsewhere, or may not be open yet.
@@ -149,8 +126,7 @@ fn run_daemon(cli: Cli, program: Option<PathBuf>) -> Result<ExitCode, StartError
         clap_mangen::Man::new(Cli::command()).section("8").render(&mut io::stdout()).map_err(StartError::io("can't write"))?;
         return Ok(ExitCode::SUCCESS);
     }
-    // The released `Options` has room only for the port of the metrics.
-    let (import, check, metrics) = (cli.import.clone(), cli.check.clone(), cli.metrics);
+    let (import, check, check_restart) = (cli.import.clone(), cli.check.clone(), cli.check_restart.clone());
     let forgets_secrets = cli.forget_secrets;
     let options = cli.options(&ProcessContext::of_process())?;
     if forgets_secrets {
@@ -161,7 +137,13 @@ fn run_daemon(cli: Cli, program: Option<PathBuf>) -> Result<ExitCode, StartError
         return Ok(ExitCode::SUCCESS);
     }
     if let Some(file) = check {
-        return print_obstacles(&options, file);
+        let found = preflight::obstacles(&options, &CibFile::read_at(&file)?, Clock::start().now().epoch_s);
+        return print_obstacles(&found.map_err(|source| disk::ConfigurationError::NoCib { place: file, source })?);
+    }
+    if let Some(file) = check_restart {
+        let cib =
+            Cib::parse(CibFile::read_at(&file)?).map_err(|source| disk::ConfigurationError::NoCib { place: file, source })?;
+        return print_obstacles(&restart_check::obstacles(&options, &cib, Clock::start().now().epoch_s));
     }
     if let Some(file) = import {
         let _lock = Lock::take(&options.state)?;
@@ -177,7 +159,7 @@ fn run_daemon(cli: Cli, program: Option<PathBuf>) -> Result<ExitCode, StartError
     }
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     let runtime = runtime.map_err(StartError::io("can't begin"))?;
-    let ended = runtime.block_on(async { start(&options, metrics, program).await?.run().await });
+    let ended = runtime.block_on(async { start(&options, program).await?.run().await });
     // After a normal end everything is closed. Otherwise nothing is waited for.
     runtime.shutdown_background();
     ended
@@ -188,10 +170,8 @@ fn forget_last_daemon(options: &Options) -> Result<(), StartError> {
     agents.and_then(|agents| forget_memo(&agents)).map_err(StartError::io("can't remove the memo of the last daemon"))
 }
 
-fn print_obstacles(options: &Options, file: PathBuf) -> Result<ExitCode, StartError> {
-    let found = preflight::obstacles(options, &CibFile::read_at(&file)?, Clock::start().now().epoch_s);
-    let found = found.map_err(|source| disk::ConfigurationError::NoCib { place: file, source })?;
-    for obstacle in &found {
+fn print_obstacles(found: &[impl std::fmt::Display]) -> Result<ExitCode, StartError> {
+    for obstacle in found {
         writeln!(io::stdout(), "{obstacle}").map_err(StartError::io("can't write"))?;
     }
     Ok(ExitCode::from(if found.is_empty() { 0 } else { exit_status::FAILED }))
@@ -199,7 +179,8 @@ fn print_obstacles(options: &Options, file: PathBuf) -> Result<ExitCode, StartEr
 
 /// The parts of the daemon.
 struct Daemon {
-    event_loop: EventLoop<Box<dyn Node>, Machine>,
+    event_loop: EventLoop<Machine>,
+    sources: Sources,
     signals: Signals,
     server: JoinHandle<()>,
     stop_server: oneshot::Sender<()>,
@@ -208,158 +189,12 @@ struct Daemon {
     _lock: Lock,
 }
 
-/// Carries out the node's effects on this machine.
-#[derive(Debug)]
-struct Machine {
-    executor: Executor,
-    #[cfg(feature = "remote")]
-    channels: crate::remote::Channels,
-    alerts: AlertRunner,
-    /// None once the event loop has it.
-    glances: Option<mpsc::Receiver<Glance>>,
-    runtime: RuntimeWriter,
-    running: RunningInstances,
-    disk: Disk,
-    /// None if no inputs are kept, either.
-    action_log: Option<ActionLogWriter>,
-    network: Network,
-    sbd: Option<SbdLink>,
-}
-
-/// The connection to other nodes, if there can be any.
-#[cfg(feature = "corosync")]
-type Network = Option<membership::Outgoing>;
-/// There can be no other nodes.
-#[cfg(not(feature = "corosync"))]
-type Network = Option<std::convert::Infallible>;
-
-impl Machine {
-    /// Follows `fencing-reaction` (STON-3). If the machine can't be reset, at least corosync ends.
-    fn react_to_fencing(&self, reaction: Banishment) {
-        if reaction == Banishment::Panic
-            && let Err(failure) = rustix::system::reboot(rustix::system::RebootCommand::Restart)
-        {
-            error!("the machine can't be reset: {failure}");
-        }
-        #[cfg(feature = "corosync")]
-        if self.network.is_some()
-            && let Err(failure) = Corosync::end()
-        {
-            error!("{failure}");
-        }
-    }
-}
-
-impl EffectHandler for Machine {
-    fn keep_instance(&mut self, change: &InstanceChange) {
-        self.running.note_change(change);
-        self.runtime.keep(RuntimeChange::Instance(change.clone()));
-    }
-
-    fn keep_memo(&mut self, entry: &MemoEntry) {
-        self.executor.keep_memo(entry);
-    }
-
-    fn wants_snapshot(&self) -> bool {
-        self.executor.wants_snapshot()
-    }
-
-    fn log_actions(&mut self, entries: Vec<LogEntry>) {
-        if let Some(log) = &self.action_log {
-            log.append(entries);
-        }
-    }
-
-    fn note_fitness(&mut self, fit_for: Duration) -> Option<tokio::time::Instant> {
-        self.sbd.as_ref()?.note(fit_for)
-    }
-
-    fn call(&mut self, call: AgentCall) {
-        #[cfg(feature = "remote")]
-        if crate::remote::Channels::handle(&call) {
-            return self.channels.call(call);
-        }
-        self.executor.call(call);
-    }
-
-    fn cancel(&mut self, call: CallId) {
-        #[cfg(feature = "remote")]
-        self.channels.cancel(call);
-        self.executor.cancel(call);
-    }
-
-    #[cfg(feature = "remote")]
-    fn take_channel_events(&mut self) -> Option<mpsc::UnboundedReceiver<(String, crate::core::ChannelEvent)>> {
-        self.channels.take_events()
-    }
-
-    fn take_exits(&mut self) -> Option<mpsc::UnboundedReceiver<crate::core::ProcessExit>> {
-        self.executor.take_exits()
-    }
-
-    fn take_glances(&mut self) -> Option<mpsc::Receiver<Glance>> {
-        self.glances.take()
-    }
-
-    fn save(&mut self, version: Version, xml: String) {
-        self.executor.note_configuration(xml.clone());
-        self.running.note_configuration(xml.clone());
-        self.disk.save(version, xml);
-    }
-
-    fn archive(&mut self, transition: u32, xml: String) {
-        self.disk.archive(transition, xml);
-    }
-
-    fn archive_input(&mut self, input: TransitionInput) {
-        self.disk.archive_input(input);
-    }
-
-    fn keep_tickets(&mut self, tickets: &Tickets) {
-        if self.network.is_some() {
-            self.disk.keep_tickets(tickets.clone());
-        } else {
-            self.runtime.keep(RuntimeChange::Tickets(tickets.clone()));
-        }
-    }
-
-    fn keep_successions(&mut self, successions: Successions) {
-        self.disk.keep_successions(successions);
-    }
-
-    fn keep_attributes(&mut self, attributes: &Attributes) {
-        self.runtime.keep(RuntimeChange::Attributes(attributes.clone()));
-    }
-
-    fn alert(&mut self, alert: Alert) {
-        self.alerts.call(alert);
-    }
-
-    fn keep_term(&mut self, last: LastTerm) {
-        self.disk.keep_term(last);
-    }
-
-    fn keep_aside(&mut self, version: Version, xml: String) {
-        self.disk.keep_aside(version, xml);
-    }
-
-    fn send(&mut self, part: Vec<u8>) {
-        #[cfg(feature = "corosync")]
-        if let Some(network) = &self.network {
-            network.send(part);
-        }
-        #[cfg(not(feature = "corosync"))]
-        drop((part, &self.network));
-    }
-}
-
 /// The opened state folder, and the configuration.
 struct OpenedState {
     lock: Lock,
     #[cfg(feature = "corosync")]
     mode: Mode,
-    #[cfg(feature = "corosync")]
-    lineage: cluster::Lineage,
+    lineage: Lineage,
     store: Store,
     archive: Archive,
     file: Option<CibFile>,
@@ -404,8 +239,7 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
     }
     #[cfg(feature = "remote")]
     let is_inherited = loaded.document.is_some();
-    #[cfg(feature = "corosync")]
-    let lineage = loaded.document.as_deref().map(cluster::Lineage::of_saved).unwrap_or_default();
+    let lineage = loaded.document.as_deref().map(Lineage::of_saved).unwrap_or_default();
     let mut cib = disk::first_configuration(&mut store, loaded.document, file.as_ref(), disk::EMPTY)?;
     disk::take_back_disabled_fencing(&mut store, &mut cib, mode == Mode::Cluster)
         .map_err(StartError::io("can't save the configuration without the fencing-enabled=false of an earlier version"))?;
@@ -415,7 +249,6 @@ fn open(options: &Options) -> Result<OpenedState, StartError> {
         lock,
         #[cfg(feature = "corosync")]
         mode,
-        #[cfg(feature = "corosync")]
         lineage,
         store,
         archive,
@@ -437,7 +270,6 @@ fn executor_settings(options: &Options) -> Result<ExecutorSettings, StartError> 
     Ok(settings)
 }
 
-#[cfg(feature = "corosync")]
 fn start_state() -> Result<Option<StartState>, StartError> {
     match std::env::var(START_STATE).unwrap_or_default().to_ascii_lowercase().as_str() {
         "" | "default" => Ok(None),
@@ -447,17 +279,13 @@ fn start_state() -> Result<Option<StartState>, StartError> {
     }
 }
 
-/// This node: standalone, or in a cluster with what its state machine needs.
+/// This node: standalone, or with its corosync.
 enum OwnNode {
     Alone(Member),
     #[cfg(feature = "corosync")]
     Cluster {
         corosync: Corosync,
         name: String,
-        last_term: Option<LastTerm>,
-        lineage: cluster::Lineage,
-        start_state: Option<StartState>,
-        state: watch::Sender<CorosyncState>,
     },
 }
 
@@ -467,41 +295,33 @@ impl OwnNode {
         if kept.mode == Mode::Cluster {
             let corosync = Corosync::find()?;
             let name = corosync.own_name(options.given_name.as_deref(), &kept.store, &kept.cib);
-            let name = name.unwrap_or_else(|| options.node.clone());
-            let (last_term, state) = (kept.store.term(), watch::Sender::default());
-            return Ok(Self::Cluster {
-                corosync,
-                name,
-                last_term,
-                lineage: kept.lineage.clone(),
-                start_state: start_state()?,
-                state,
-            });
+            return Ok(Self::Cluster { corosync, name: name.unwrap_or_else(|| options.node.clone()) });
         }
         Ok(Self::Alone(Member { name: options.node.clone(), id: membership::node_id(&kept.cib, &options.node) }))
     }
 
-    fn node(&self, node_limit: usize, cib: &Cib, clock: &Clock) -> Result<Box<dyn Node>, StartError> {
-        let run_id = uuid::Uuid::new_v4().to_string();
-        match self {
-            Self::Alone(Member { name, id }) => {
-                let (node, node_id) = (name.clone(), id.clone());
-                let settings = Settings { node, node_id, node_limit, run_id, has_cluster: false };
-                Ok(Box::new(StandaloneNode::new(settings, cib, clock.now())?))
-            }
+    /// The settings of the node, before anything is known about a watchdog.
+    fn settings(&self, action_limit: usize) -> Result<Settings, StartError> {
+        let mode = match self {
+            Self::Alone(member) => pengine_node::Mode::Standalone { id: member.id.clone() },
             #[cfg(feature = "corosync")]
-            Self::Cluster { corosync, name, last_term, lineage, start_state, state } => {
-                let (node, node_id) = (name.clone(), corosync.id.to_string());
-                let settings = Settings { node, node_id, node_limit, run_id, has_cluster: true };
-                let mut node = cluster::ClusterNode::new(settings, corosync.id, cib, *last_term, clock.now())?;
-                node.set_origin(
-                    lineage.clone(),
-                    crate::executor::boot().map_err(StartError::io("can't identify the present boot"))?,
-                );
-                start_state.iter().for_each(|&start_state| node.set_start_state(start_state));
-                Ok(Box::new(membership::CorosyncNode { node, state: state.subscribe() }))
-            }
-        }
+            Self::Cluster { corosync, .. } => pengine_node::Mode::Cluster { id: corosync.id },
+        };
+        Ok(Settings {
+            name: self.name().to_owned(),
+            mode,
+            run_id: uuid::Uuid::new_v4().to_string(),
+            boot: executor::boot().map_err(StartError::io("can't identify the present boot"))?,
+            action_limit,
+            start_state: if self.is_alone() { None } else { start_state()? },
+            watchdog_ms: None,
+            sbd_disks: SbdDisks::Unknown,
+            runs_remotes: cfg!(feature = "remote"),
+        })
+    }
+
+    fn is_alone(&self) -> bool {
+        matches!(self, Self::Alone(_))
     }
 
     fn name(&self) -> &str {
@@ -518,7 +338,7 @@ impl OwnNode {
         match self {
             Self::Alone(_) => None,
             #[cfg(feature = "corosync")]
-            Self::Cluster { corosync, name, .. } => {
+            Self::Cluster { corosync, name } => {
                 corosync.exchange_inputs(name, archive.folder().to_owned()).inspect_err(|error| warn!("{error}")).ok()
             }
         }
@@ -544,7 +364,7 @@ impl OwnNode {
                 Ok(None)
             }
             #[cfg(feature = "corosync")]
-            Self::Cluster { corosync, state, .. } => Ok(Some(corosync.join_with(inbox, state)?)),
+            Self::Cluster { corosync, .. } => Ok(Some(corosync.join(inbox)?)),
         }
     }
 }
@@ -565,20 +385,20 @@ fn pacemaker_sockets(
     sockets.map(Some).map_err(StartError::io("can't listen on Pacemaker's sockets"))
 }
 
-/// Tells the node what sbd does for it. The others rely on sbd from the moment that the node joins, so sbd must ask first (IPC-22).
-async fn rely_on_sbd(node: &mut impl Node, link: &SbdLink, has_own_watchdog: bool) -> Result<(), StartError> {
+/// Notes what sbd does for the node. The others rely on sbd from the moment that the node joins, so sbd must ask first (IPC-22).
+async fn rely_on_sbd(node: &mut Settings, link: &SbdLink) -> Result<(), StartError> {
     let sbd = Sbd::find().map_err(StartError::io("can't examine sbd"))?;
-    node.note_sbd_disks(match &sbd {
+    node.sbd_disks = match &sbd {
         Some(Sbd::WithDisks(disks)) => SbdDisks::Watched(disks.times().await),
         _ => SbdDisks::None,
-    });
+    };
     match sbd {
         Some(Sbd::WithDisks(_)) => {}
-        Some(_) if has_own_watchdog => {}
+        Some(_) if node.watchdog_ms.is_some() => {}
         Some(Sbd::Diskless { watchdog_ms }) => {
             tokio::time::timeout(SBD_TIME, link.first_question()).await.map_err(|_| StartError::SilentSbd)?;
             info!("sbd watches this node, with a watchdog timeout of {} s", watchdog_ms / 1000);
-            node.set_watchdog_timeout(watchdog_ms);
+            node.watchdog_ms = Some(watchdog_ms);
         }
         Some(Sbd::Useless) => warn!("sbd protects nothing: it has no disks, and either no watchdog or SBD_PACEMAKER=no"),
         None => {}
@@ -587,7 +407,7 @@ async fn rely_on_sbd(node: &mut impl Node, link: &SbdLink, has_own_watchdog: boo
 }
 
 /// Creates all parts, and starts those that send events.
-async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<PathBuf>) -> Result<Daemon, StartError> {
+async fn start(options: &Options, program: Option<PathBuf>) -> Result<Daemon, StartError> {
     let signals = Signals::listen().map_err(StartError::io("can't listen to signals"))?;
     let logging = Logging::start(&options.log).map_err(StartError::io("can't log"))?;
     open_files::raise();
@@ -604,7 +424,7 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
         let has_remotes = !pengine::record::configured_remotes(kept.cib.root()).is_empty();
         crate::remote::key_files(&options.state, kept.is_inherited && has_remotes).await
     };
-    let OpenedState { lock, store, archive, file, pacemaker_file, cib, .. } = kept;
+    let OpenedState { lock, store, archive, file, pacemaker_file, cib, lineage, .. } = kept;
     let (inbox, receiver) = Inbox::new();
     let inbox = inbox.with_private_parameters(PrivateParameters::of_machine(settings.ocf_roots.clone()));
 
@@ -616,36 +436,44 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
     let server =
         server.with_directories(archive.folder(), &settings.ocf_roots).map_err(StartError::io("can't find its directories"))?;
     let records = IncidentRecords { evidence: Arc::clone(&evidence), inputs: archive.folder().to_owned() };
-    let (name, mut node) = (own_node.name().to_owned(), own_node.node(settings.most_at_once, &cib, &clock)?);
+    let (name, mut node_settings) = (own_node.name().to_owned(), own_node.settings(settings.most_at_once)?);
     let agents = settings.state.clone();
     let [alerts, incident_alerts] = [(); 2].map(|()| AlertRunner::new(&settings).reporting_to(inbox.clone()));
-    let (executor, memo) =
-        Executor::resume(settings, inbox.clone(), program).map_err(StartError::io("can't make agents' folders"))?;
+    let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;
+    let migration = Migration { node_id: &node_settings.node_id(), cib: &cib, instances: &started };
+    let (mut executor, memo) =
+        Executor::resume(settings, inbox.clone(), program, migration).map_err(StartError::io("can't make agents' folders"))?;
     executor.note_configuration(cib.to_xml());
     executor.collect_evidence(name.clone(), own_node.exchange_evidence(&evidence), evidence);
-    let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;
     let running = RunningInstances::new(name.clone(), &started, cib.to_xml());
-    node.restore_instances(started);
     let mut watchdog = options.watchdog.as_deref().map(Watchdog::find).transpose()?;
     if let Some(watchdog) = &watchdog {
         watchdog.check_driver().map_err(StartError::io("can't rely on the watchdog"))?;
-        node.set_watchdog_timeout(watchdog.timeout_ms());
+        node_settings.watchdog_ms = Some(watchdog.timeout_ms());
     }
     if let Some(sockets) = &pacemaker_sockets {
-        rely_on_sbd(&mut node, sockets.sbd(), watchdog.is_some()).await?;
+        rely_on_sbd(&mut node_settings, sockets.sbd()).await?;
     }
-    let (tickets, kept) = RuntimeFile::<Tickets>::open(&agents, "tickets").map_err(StartError::io("can't keep tickets"))?;
-    let is_alone = matches!(own_node, OwnNode::Alone(_));
-    node.restore_tickets(if is_alone { kept.still_valid(clock.now().epoch_s) } else { store.tickets() });
-    let (attributes, kept) = RuntimeFile::open(&agents, "attributes").map_err(StartError::io("can't keep attributes"))?;
-    node.restore_attributes(kept);
+    let (tickets, own_tickets) =
+        RuntimeFile::<Tickets>::open(&agents, "tickets").map_err(StartError::io("can't keep tickets"))?;
+    let (attributes, own_attributes) =
+        RuntimeFile::open(&agents, "attributes").map_err(StartError::io("can't keep attributes"))?;
     let (releasing, _) = RuntimeFile::open(&agents, release::UNFINISHED).map_err(StartError::io("can't keep runtime files"))?;
-    node.restore_successions(&store.successions());
-    memo.into_iter().for_each(|memo| node.restore_memo(memo));
-    let (glances, glance_receiver) = Glances::new();
-    if let Some(address) = metrics {
-        let metrics = Metrics::bind_to(address).await.map_err(StartError::io("can't listen for metrics"))?;
-        tokio::spawn(metrics.serve_with(inbox.clone(), glances.clone()));
+    let stored = Stored {
+        cib: &cib,
+        lineage,
+        last_term: store.term(),
+        tickets: if own_node.is_alone() { own_tickets } else { store.tickets() },
+        successions: store.successions(),
+        instances: started,
+        attributes: own_attributes,
+        memo,
+    };
+    let node = Node::new(node_settings, stored, clock.now())?;
+    let (inspections, inspection_receiver) = Inspections::new();
+    if let Some(address) = options.metrics {
+        let metrics = Metrics::bind(address).await.map_err(StartError::io("can't listen for metrics"))?;
+        tokio::spawn(metrics.serve(inbox.clone(), inspections.clone()));
     }
     let network = own_node.connect(inbox.clone())?;
     // This is the last step that can fail. If services are left from an earlier run, the watchdog must not be fed yet.
@@ -657,35 +485,45 @@ async fn start(options: &Options, metrics: Option<SocketAddr>, program: Option<P
         // The daemon has also ended if the sender was dropped.
         let _ = stop.await;
     }));
-    tokio::spawn(IncidentReporter::new(glances, inbox.clone(), incident_alerts, records).run());
+    tokio::spawn(IncidentReporter::new(inspections, inbox.clone(), incident_alerts, records).run());
     let runtime = RuntimeWriter::start(instances, tickets, attributes, releasing);
     memory::lock_if_protected();
+    #[cfg(feature = "remote")]
+    let mut channels = crate::remote::Channels::new(inbox.clone(), executor.local_agents(), remote_key);
+    let sources = Sources {
+        #[cfg(feature = "remote")]
+        channels: channels.take_events(),
+        #[cfg(not(feature = "remote"))]
+        channels: None,
+        exits: executor.take_exits(),
+        inspections: Some(inspection_receiver),
+    };
     let machine = Machine {
         #[cfg(feature = "remote")]
-        channels: crate::remote::Channels::new(inbox.clone(), executor.local_agents(), remote_key),
+        channels,
         executor,
         alerts,
-        glances: Some(glance_receiver),
         runtime,
         running,
         action_log: (options.inputs > 0).then(|| ActionLogWriter::start(archive.folder())),
-        disk: Disk::start_with(store, archive, inbox.clone(), pacemaker_file.map(|file| (file, cib.to_xml()))),
+        disk: Disk::start(store, archive, inbox.clone(), pacemaker_file.map(|file| (file, cib.to_xml()))),
         network,
-        sbd: pacemaker_sockets.as_ref().map(|sockets| sockets.sbd().clone()),
     };
+    let sbd = pacemaker_sockets.as_ref().map(|sockets| sockets.sbd().clone());
     notifier.ready();
     info!(version = env!("CARGO_PKG_VERSION"), node = name, socket = %options.server.path.display(), "ready");
     let reloader = Reloader { inbox, file, logging };
     let leave_running = options.leave_running;
-    let event_loop = EventLoop { node, clock, effect_handler: machine, receiver, notifier, reloader, leave_running, watchdog };
-    Ok(Daemon { event_loop, signals, server, stop_server, pacemaker_sockets, _lock: lock })
+    let event_loop =
+        EventLoop { node, clock, effect_handler: machine, receiver, notifier, reloader, leave_running, watchdog, sbd };
+    Ok(Daemon { event_loop, sources, signals, server, stop_server, pacemaker_sockets, _lock: lock })
 }
 
 impl Daemon {
     /// Runs until the end. After a normal end it closes everything.
     async fn run(self) -> Result<ExitCode, StartError> {
         let (ended, EventLoop { node, effect_handler: machine, receiver, reloader, clock, notifier, .. }) =
-            self.event_loop.run_to_end(self.signals).await;
+            self.event_loop.run(self.signals, self.sources).await;
         // Clients that still wait learn from this that the daemon ends.
         drop(receiver);
         let banishment = node.banishment();

@@ -6,8 +6,8 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use pengine_controller::alerts::Alert;
 use pengine_testing::needs;
-use pengined::alerts::Alert;
 use pengined::executor::{AlertRunner, ExecutorSettings};
 use tempfile::TempDir;
 

@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Command;
 
-use pengine_control::{ExtendedRequest, RequestOptions};
+use pengine_control::{Request, RequestOptions};
 use pengine_testing::namespace::Namespace;
 use pengine_testing::needs;
 
@@ -80,7 +80,7 @@ impl Machine {
 /// The clues on a resource, one in each line.
 fn clues(daemon: &mut Daemon<'_>, resource: &str) -> String {
     let evidence = wait_for("evidence", || {
-        let (_, details) = daemon.client().ask_with(&ExtendedRequest::Evidence, &RequestOptions::default()).ok()?;
+        let (_, details) = daemon.client().ask_with(&Request::Evidence, &RequestOptions::default()).ok()?;
         details.evidence.into_iter().find(|evidence| evidence.resource == resource)
     });
     evidence.clues.iter().map(|clue| format!("{}: {}\n", clue.source, clue.text)).collect()

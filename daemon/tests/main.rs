@@ -28,7 +28,6 @@ mod texts;
 mod time_zones;
 mod tools;
 mod web_service;
-mod wire_format;
 
 use std::process::ExitCode;
 

@@ -5,7 +5,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::os::unix::process::CommandExt as _;
 use std::process::Command;
 
-use pengine_control::{Change, CibChange, ExtendedRequest, Reply, Request, RequestOptions};
+use pengine_control::{Change, CibChange, Reply, Request, RequestOptions};
 use pengine_host::users::group_id;
 use pengine_testing::needs;
 
@@ -94,7 +94,7 @@ fn no_request_for_a_reader_uncovers_a_secret() {
         let reply = daemon.client().ask(&Request::OnBehalf { user, client, may_change: false, request: Box::new(request) });
         assert!(!format!("{reply:?}").contains("WORD-"), "{reply:?}");
     }
-    let (reply, details) = daemon.client().ask_with(&ExtendedRequest::Configurations, &RequestOptions::default()).unwrap();
+    let (reply, details) = daemon.client().ask_with(&Request::Configurations, &RequestOptions::default()).unwrap();
     assert!(matches!(reply, Reply::Cib { xml, .. } if xml.contains("WORD-own")));
     assert!(details.configurations.iter().all(|saved| saved.xml.contains("WORD-own")));
 }

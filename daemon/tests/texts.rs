@@ -4,8 +4,8 @@ use std::fs::{self, Permissions};
 use std::os::unix::fs::PermissionsExt;
 
 use pengine::Cib;
+use pengine_controller::core::{Document, StateChange};
 use pengine_testing::unclean::OUTPUT;
-use pengined::core::{Document, StateChange};
 
 use crate::support::{Home, cib_of};
 

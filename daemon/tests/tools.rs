@@ -15,7 +15,7 @@ use pengine_control::{
 };
 use pengine_host::users::group_id;
 use pengine_testing::needs;
-use pengined::inbox::{Inbox, InboxReceiver, Input};
+use pengined::inbox::{Inbox, InboxReceiver, Incoming};
 use pengined::server::{Server, ServerSettings};
 use tokio::sync::oneshot;
 
@@ -43,7 +43,7 @@ impl Node {
         let folder = tempfile::tempdir().unwrap();
         let program = folder.path().join("pengined");
         fs::copy(env!("CARGO_BIN_EXE_pengined"), &program).unwrap();
-        for name in pengined::tools::names() {
+        for name in pengine_tools::names() {
             symlink(&program, folder.path().join(name)).unwrap();
         }
         // Other users must find the tools, too.
@@ -100,13 +100,13 @@ impl Node {
 
 async fn keep_values(mut outlet: InboxReceiver, values: Values) {
     while let Some(input) = outlet.inputs.recv().await {
-        let (Input::Request(request, answer) | Input::UserRequest(_, request, answer)) = input else { continue };
-        let reply = match request {
+        let Incoming::Call(call, answer) = input else { continue };
+        let reply = match pengine_controller::protocol::request_of(call.what, false) {
             Request::Agent(request) => agent_reply(request, &mut values.lock().unwrap()),
             Request::Cib { .. } => Reply::Cib { xml: CIB.to_owned(), version: Version::default() },
             _ => Reply::Refused(Refusal::ShuttingDown),
         };
-        answer.send(reply).unwrap();
+        answer.send(reply.into()).unwrap();
     }
 }
 

@@ -59,20 +59,102 @@
 #[cfg(feature = "configure")]
 #[doc(inline)]
 pub use pengine_convert as convert;
-#[cfg(feature = "check")]
+#[cfg(feature = "configure")]
 #[doc(inline)]
-pub use pengine_engine::check;
-#[doc(hidden)]
+pub use pengine_engine::config;
+#[doc(no_inline)]
 pub use pengine_engine::petgraph;
 #[doc(inline)]
 pub use pengine_engine::{
     Cib, CibError, Diagnostic, Excess, FenceDevice, Limit, Limits, NodeMembership, NodeState, Placement, Planned, Planner,
-    Problem, Schedule, Settings, Severity, Snapshot, agent, audit, cib, comparison, explain, interruption, record, report,
-    schedule, simulate, transition,
+    Problem, Schedule, Settings, Severity, Snapshot, audit, comparison, explain, interruption, schedule, transition,
 };
+
+// The engine's modules of these names also have what our own programs need, so their public items are listed.
+
+/// Agents: their names, and the meta-data in which they describe their parameters and actions.
+pub mod agent {
+    #[doc(inline)]
+    pub use pengine_engine::agent::{
+        ActionRole, ActionTime, AdvisedOperation, AgentAction, AgentClass, AgentMetadata, AgentName, AgentNameError,
+        AgentParameter, HIDDEN_VALUE, MetadataError, STORED_SECRET, SecretNames, SecretValues, SourceText, ValueType,
+        advised_operations, advised_timeout,
+    };
+    #[cfg(feature = "check")]
+    #[doc(inline)]
+    pub use pengine_engine::agent::{AgentFinding, check, nearest, suggestion};
+}
+
+/// Checks a configuration for problems and likely mistakes. Each finding has its place in the text.
+#[cfg(feature = "check")]
+pub mod check {
+    #[cfg(feature = "configure")]
+    #[doc(inline)]
+    pub use pengine_engine::check::check_language;
+    #[doc(inline)]
+    pub use pengine_engine::check::{Code, Finding, Findings, Place, check, check_structure, new_findings};
+}
+
+/// The CIB: its elements, options, name-value sets, rules and times.
+pub mod cib {
+    #[doc(inline)]
+    pub use pengine_engine::cib::{
+        Agent, Cib, CibError, EditableCib, ElementId, ElementRef, Escaped, FEATURE_SET, HealthWords, IdScope, LocationInput,
+        NameValues, NextChange, RuleInput, Score, TimeZone, TimeZoneError, Tree, UnheededOption, format_utc, is_true, parse_bool,
+        parse_epoch_seconds, parse_interval_ms, read_sets, unheeded_options, write_xml, xml_id,
+    };
+}
+
+/// The language of `crm configure`: reads a text into a CIB, and writes a CIB as text. Begin with [`parse`](crm_language::parse).
 #[cfg(feature = "configure")]
-#[doc(inline)]
-pub use pengine_engine::{config, crm_language, history};
+pub mod crm_language {
+    #[doc(inline)]
+    pub use pengine_engine::crm_language::{
+        ChangeKind, Choice, CommandChange, Dialect, EditError, ErrorKind, Expected, LanguageError, LoadMode, LoadOptions,
+        Problem, WriteOptions, difference, element, is_language, load, parse, put_nodes_online, quote_word, remove, rename,
+        set_value, value, write,
+    };
+}
+
+/// What a cluster did and why, from the inputs that its scheduler saved.
+#[cfg(feature = "configure")]
+pub mod history {
+    #[doc(inline)]
+    pub use pengine_engine::history::{
+        Author, Cause, Decision, DecisionDetails, Decisions, History, HistoryEntry, Moment, NodeChange, PlannedChange, Requested,
+        Selection, Timeline, TransitionDetails, causes,
+    };
+}
+
+/// Records results of operations, failures and the state of nodes in the status section of a CIB.
+pub mod record {
+    #[doc(inline)]
+    pub use pengine_engine::record::{
+        AgentName, Failure, History, HistoryId, Outcome, ParameterDigest, REPORTED_CAPACITY, StateError, StatusSection,
+        TicketStates, TransitionKey, known_tickets, last_failure_entry, parameter_digest, remembers_failures, ticket_states,
+    };
+}
+
+/// Output: status, transition summary, scores, explanations and audits as text, JSON, XML and web pages.
+pub mod report {
+    #[cfg(feature = "configure")]
+    #[doc(inline)]
+    pub use pengine_engine::report::web;
+    #[doc(inline)]
+    pub use pengine_engine::report::{
+        AgentPage, Chunk, ComparisonReport, DifferingInput, FailedInput, Health, InstanceCounts, Page, PendingState,
+        StatusOptions, TextStyle, document, effective_time, execution_text, exit_text, monitor, scenario_text,
+    };
+}
+
+/// Simulation: changes a copy of the CIB, schedules it, and carries out the transition on the copy.
+pub mod simulate {
+    #[doc(inline)]
+    pub use pengine_engine::simulate::{
+        EffectiveTime, Injections, Refusal, Session, SessionOptions, SimulateError, TicketChange, TimeSource, simulate,
+        simulate_report,
+    };
+}
 
 /// Keeps the resources of a cluster running, in your own program. Begin with [`Controller`](controller::Controller).
 #[cfg(feature = "controller")]

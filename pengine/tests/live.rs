@@ -1,22 +1,20 @@
 //! Tests of the commands that talk to a daemon. The daemon here gives prepared answers.
 //! `tests/live/NAME.txt` has the expected requests and output of each command.
 
-use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::os::unix::net::{UnixListener, UnixStream};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::mpsc::{Receiver, Sender, channel};
 use std::sync::{Arc, Mutex};
-use std::thread;
+use std::{fs, thread};
 
 use pengine_control::{
     AgentAnswer, AgentRequest, Change, CibChange, ClusterStatus, DeviceFailure, Event, FailedFencing, Failure, Happening, Health,
     NodeStatus, NodeValue, Problem, ProblemKind, Refusal, Reply, Request, ResourceStatus, TransitionState, TransitionStatus,
     Version,
 };
-use pengine_testing::expected;
-use pengine_testing::needs;
+use pengine_testing::{expected, needs};
 use serde_json::Value;
 
 /// Name, words, and standard input.
@@ -122,11 +120,6 @@ impl Daemon {
         let mut output = stream;
         for line in BufReader::new(stream).lines() {
             let line = line.unwrap();
-            // This daemon is too old for the extended requests.
-            if serde_json::from_str::<pengine_control::ExtendedRequest>(&line).is_ok() {
-                writeln!(output, r#"{{"reply":"refused","refusal":"malformed","reason":"unknown variant"}}"#).unwrap();
-                continue;
-            }
             let request: Request = serde_json::from_str(&line).unwrap();
             self.asked.lock().unwrap().push(line);
             let reply = self.reply(&request);
@@ -194,6 +187,7 @@ impl Daemon {
                 Reply::Agent(AgentAnswer::Values { values })
             }
             Request::Change { change, dry_run } => reply_to_change(change, *dry_run),
+            Request::Evidence => Reply::Refused(Refusal::Malformed { reason: "this stand-in keeps no evidence".to_owned() }),
             _ => Reply::Refused(Refusal::ShuttingDown),
         }
     }

@@ -6,10 +6,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use pengine::cib::{
+use pengine_control::{Client, Reply, Request};
+use pengine_engine::cib::{
     Accepts, CLONE_ATTRIBUTES, FENCE_PARAMETERS, KnownOption, META_ATTRIBUTES, OTHER_OPTIONS, SCHEDULER_OPTIONS, UNHEEDED_OPTIONS,
 };
-use pengine_control::{Client, Reply, Request};
 use pengine_testing::expected::{accepts_changes, compare_with_file, difference};
 
 use crate::practice::Cluster;

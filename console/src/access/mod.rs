@@ -17,15 +17,14 @@ use std::net::IpAddr;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
-use axum::http::HeaderMap;
-use rustix::process::geteuid;
-
 pub(crate) use accounts::Accounts;
 use accounts::LoggedIn;
 use attempts::Attempts;
 pub(crate) use attempts::origin;
+use axum::http::HeaderMap;
 pub(crate) use cookie::{PlainHttp, cookie_name};
 pub(crate) use pages::routes;
+use rustix::process::geteuid;
 use sessions::{Sessions, Use};
 #[cfg(feature = "pam")]
 pub(crate) use system::Groups;
@@ -142,7 +141,11 @@ impl Access {
 /// The name of the system user that the console's own process belongs to.
 fn process_user() -> String {
     let id = geteuid().as_raw();
-    pengine_host::users::User::with_id(id).map_or_else(|| id.to_string(), |user| user.name)
+    match pengine_host::users::User::with_id(id) {
+        Ok(Some(user)) => user.name,
+        // The name is only shown, so the number will do.
+        Ok(None) | Err(_) => id.to_string(),
+    }
 }
 
 #[cfg(test)]

@@ -34,8 +34,10 @@ impl fmt::Display for Groups {
 impl Groups {
     /// The rights of a user of the system, if any.
     fn rights(&self, name: &str) -> Option<Rights> {
-        let user = SystemUser::named(name)?;
-        let groups = groups_of(Some(name), user.group);
+        let found = SystemUser::named(name).and_then(|user| user.map(|user| groups_of(Some(name), user.group)).transpose());
+        let groups = found
+            .inspect_err(|error| tracing::error!("A log-in is refused, because its user can't be looked up: {error}"))
+            .ok()??;
         let is_member = |group: &str| group_id(group).is_some_and(|group| groups.contains(&group));
         if is_member(&self.group) {
             return Some(Rights::Change);

@@ -10,27 +10,26 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+pub use outline::Outline;
+pub use pacemaker::state;
 use pengine::cib::EditableCib;
 use pengine::{Audience, Cib, Settings};
 use pengine_control::{
-    Change, Client, ClientError, ExtendedRequest, Forecast, LONGEST_HOLD_UP, Reply, ReplyDetails, Request, RequestOptions,
-    SavedConfiguration, Version,
+    Change, Client, ClientError, Forecast, LONGEST_HOLD_UP, Reply, ReplyDetails, Request, RequestOptions, SavedConfiguration,
+    Version,
 };
-use pengine_controller::verdict::compat::from_reply;
+use pengine_controller::verdict::reply::from_reply;
 use pengine_host::pacemaker::live_cib;
 use pengine_host::time_zone::{local_zone, record_zone, with_assumed_zone};
 use pengine_practice::Controls;
 use tokio::sync::{Mutex as AsyncMutex, watch};
+pub(crate) use view::{Down, Outage, View};
 
 use crate::agents;
 use crate::clock::now;
 use crate::cluster_name::ClusterName;
 use crate::problem::Problem;
 use crate::session::{Rights, User};
-
-pub use outline::Outline;
-pub use pacemaker::state;
-pub(crate) use view::{Down, Outage, View};
 
 /// How long the daemon may take to answer a question.
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -114,7 +113,7 @@ impl Cluster {
         Ok(reply)
     }
 
-    /// The CIB after some changes, and what the cluster would do then. An older daemon has no forecast, and nor has a user from whom
+    /// The CIB after some changes, and what the cluster would do then. There is no forecast for a user from whom
     /// access control lists hide something.
     pub(crate) async fn forecast(&self, user: &User, changes: Vec<Change>) -> Result<(String, Option<Forecast>), Problem> {
         let mut options = RequestOptions::default();
@@ -170,12 +169,12 @@ impl Cluster {
         in_background(move || {
             let mut client = Client::connect(&socket)?;
             client.set_patience(Some(PATIENCE))?;
-            Ok(client.ask_with(&ExtendedRequest::Configurations, &RequestOptions::default())?.1.configurations)
+            Ok(client.ask_with(&Request::Configurations, &RequestOptions::default())?.1.configurations)
         })
         .await?
     }
 
-    /// The evidence on failures, if a user may read all parameters. An older daemon has none.
+    /// The evidence on failures, if a user may read all parameters.
     pub(crate) async fn evidence(&self, user: &User) -> Result<Vec<pengine_control::Evidence>, Problem> {
         let Manager::Daemon(socket) = self.manager.clone() else { return Ok(Vec::new()) };
         if user.rights != Rights::OfProcess && !self.hides_nothing(user).await? {
@@ -184,7 +183,7 @@ impl Cluster {
         in_background(move || {
             let mut client = Client::connect(&socket)?;
             client.set_patience(Some(PATIENCE))?;
-            match client.ask_with(&ExtendedRequest::Evidence, &RequestOptions::default()) {
+            match client.ask_with(&Request::Evidence, &RequestOptions::default()) {
                 Err(ClientError::Refused(_)) => Ok(Vec::new()),
                 reply => Ok(reply?.1.evidence),
             }

@@ -3,7 +3,7 @@
 use pengine::wanted::Circumstances;
 use pengine::{Cib, Settings, Snapshot};
 use pengine_control::{ClusterStatus, Health};
-use pengine_controller::verdict::compat::to_reply;
+use pengine_controller::verdict::reply::to_reply;
 use pengine_controller::verdict::{Verdict, status_of};
 
 use crate::clock::now;

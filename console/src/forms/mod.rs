@@ -19,9 +19,17 @@ use axum::Router;
 use axum::extract::{Path, Query, State};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
+use constraints::{Colocation, Location, Order};
+pub(crate) use fencing::ways as fencing_ways;
+use form::{Form, Mistake};
+pub(crate) use links::{form_link, of_service as service_links};
 use maud::Markup;
+pub(crate) use options::switch_fencing_on;
+use pairs::Pairs;
 use pengine::cib::EditableCib;
+pub(crate) use removal::button as removal_button;
 use serde::Deserialize;
+use values::Values;
 
 use crate::access::{Posted, Visitor};
 use crate::app::Shared;
@@ -31,15 +39,6 @@ use crate::document::{copy_to_change, editable, replacement, working_copy};
 use crate::fields::Fields;
 use crate::links::{CONSTRAINTS, FENCING, OPTIONS};
 use crate::problem::Problem;
-use constraints::{Colocation, Location, Order};
-use form::{Form, Mistake};
-use pairs::Pairs;
-use values::Values;
-
-pub(crate) use fencing::ways as fencing_ways;
-pub(crate) use links::{form_link, of_service as service_links};
-pub(crate) use options::switch_fencing_on;
-pub(crate) use removal::button as removal_button;
 
 pub(crate) fn routes() -> Router<Shared> {
     Router::new()
@@ -50,7 +49,6 @@ pub(crate) fn routes() -> Router<Shared> {
         .route("/forms/{kind}/{id}", get(show).post(submit))
         .route("/delete/{id}", post(removal::delete))
         .route("/dissolve/{id}", post(removal::dissolve))
-        .route("/service/{id}/delete", post(removal::delete))
 }
 
 /// A part of the configuration that a form makes or changes.

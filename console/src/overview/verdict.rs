@@ -155,10 +155,8 @@ mod tests {
     use std::sync::Arc;
 
     use pengine_control::{ClusterStatus, Health, Problem, ReplyDetails};
-    use pengine_controller::verdict::Verdict;
-    use pengine_controller::verdict::compat::from_reply;
-
-    use pengine_controller::verdict::IssueKind;
+    use pengine_controller::verdict::reply::from_reply;
+    use pengine_controller::verdict::{IssueKind, Verdict};
 
     use super::*;
     use crate::cluster::Outline;

@@ -54,7 +54,6 @@ pub struct Damage {
 }
 
 /// The nodes where the simulated agents run each primitive, with whether it is promoted there.
-#[doc(hidden)]
 pub type Places = BTreeMap<String, BTreeMap<String, bool>>;
 
 /// What the controls ask for, and where the result goes.
@@ -107,7 +106,6 @@ impl Controls {
     /// # Errors
     ///
     /// [`IncidentError::Ended`].
-    #[doc(hidden)]
     pub async fn hurry(&self) -> Result<Option<Places>, IncidentError> {
         self.order(Order::Hurry).await
     }
@@ -117,7 +115,6 @@ impl Controls {
     /// # Errors
     ///
     /// [`IncidentError::Ended`].
-    #[doc(hidden)]
     pub async fn metrics(&self) -> Result<String, IncidentError> {
         self.order(Order::Metrics).await
     }

@@ -14,8 +14,6 @@ mod serve;
 mod setup;
 
 pub use cluster::{PracticeCluster, PracticeError};
-#[doc(hidden)]
-pub use controls::Places;
-pub use controls::{Controls, Damage, Incident, IncidentError};
+pub use controls::{Controls, Damage, Incident, IncidentError, Places};
 pub use serve::{Practice, ServeError, serve};
 pub use setup::{FileError, Setup};

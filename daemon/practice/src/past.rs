@@ -3,7 +3,7 @@
 use pengine::Cib;
 use pengine::cib::ElementRef;
 use pengine_control::{Change, CibChange, NodeChange, Request, ResourceChange};
-use pengined::core::{Author, Now, RequestId, RequestSource};
+use pengine_controller::core::{Author, Call, Now, RequestId};
 
 use crate::cluster::{PracticeCluster, PracticeError};
 use crate::controls::Incident;
@@ -86,8 +86,9 @@ impl Player {
     }
 
     fn change(&mut self, user: &str, change: Change) {
-        let source = RequestSource::new(None, Author::new(user, "pengine"));
-        self.cluster.request(self.now, source, RequestId(0), Request::Change { change, dry_run: false });
+        let mut call = Call::from(Request::Change { change, dry_run: false });
+        call.by.author = Some(Author::new(user, "pengine"));
+        self.cluster.request(self.now, RequestId(0), call);
         self.wait();
     }
 

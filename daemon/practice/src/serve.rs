@@ -4,12 +4,11 @@ use std::collections::HashMap;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use pengine_control::Reply;
+use pengine_control::Response;
 use pengine_controller::Message;
-use pengine_controller::compat::reply_for;
-use pengined::core::{Now, RequestId, RequestSource};
-use pengined::event_loop::Clock;
-use pengined::inbox::{Inbox, Input};
+use pengine_controller::core::{Now, RequestId};
+use pengined::Clock;
+use pengined::inbox::{Inbox, Incoming};
 use pengined::server::{BindError, Server, ServerError, ServerSettings};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::{Instant, sleep_until};
@@ -90,7 +89,7 @@ impl Practice {
         let (inbox, mut receiver) = Inbox::new();
         let (close, closed) = oneshot::channel::<()>();
         let server = tokio::spawn(server.serve(inbox, async { drop(closed.await) }));
-        let mut open: HashMap<RequestId, oneshot::Sender<Reply>> = HashMap::new();
+        let mut open: HashMap<RequestId, oneshot::Sender<Response>> = HashMap::new();
         let mut requests = 0;
         tokio::pin!(stop);
         loop {
@@ -102,7 +101,7 @@ impl Practice {
                 // The one who asked may be gone, and there may be no followers.
                 match message {
                     Message::Answer(address, answer) => {
-                        drop(open.remove(&address.request).map(|client| client.send(reply_for(address, *answer))));
+                        drop(open.remove(&address.request).map(|client| client.send(Response::from(*answer))));
                     }
                     Message::Event(event) => drop(receiver.events.send(event)),
                 }
@@ -130,17 +129,13 @@ impl Practice {
                 }
                 () = async { match due { Some(due) => sleep_until(due).await, None => std::future::pending().await } } => None,
             };
-            let (by, request, answer) = match input {
-                Some(Input::Request(request, answer)) => (RequestSource::default(), request, answer),
-                Some(Input::UserRequest(by, request, answer)) => (by, request, answer),
-                Some(Input::Event(_)) | None => {
-                    cluster.tick(now());
-                    continue;
-                }
+            let Some(Incoming::Call(call, answer)) = input else {
+                cluster.tick(now());
+                continue;
             };
             requests += 1;
             open.insert(RequestId(requests), answer);
-            cluster.request(now(), by, RequestId(requests), request);
+            cluster.request(now(), RequestId(requests), *call);
         }
         drop(close);
         // The server only closes its connections now.

@@ -7,7 +7,7 @@ use std::process::{Child, Command, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use pengine_control::{Change, Client, ExtendedRequest, NodeChange, Reply, Request, RequestOptions};
+use pengine_control::{Change, Client, NodeChange, Reply, Request, RequestOptions};
 
 /// A running program, which ends with the test.
 struct Practice(Child);
@@ -59,7 +59,7 @@ fn the_cluster_keeps_its_configurations_and_decisions() {
     let mut client = connect(&socket);
     let change = Change::Node { node: "alice".to_owned(), change: NodeChange::Standby { on: true } };
     client.ask(&Request::Change { change, dry_run: false }).unwrap();
-    let (_, details) = client.ask_with(&ExtendedRequest::Configurations, &RequestOptions::default()).unwrap();
+    let (_, details) = client.ask_with(&Request::Configurations, &RequestOptions::default()).unwrap();
     let log = pengine_controller::configuration_log::entries(&details.configurations, |_| pengine::agent::SecretNames::default())
         .unwrap();
     assert_eq!(log.last().unwrap().summary(), "changed node alice");

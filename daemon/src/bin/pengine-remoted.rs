@@ -5,5 +5,5 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let words: Vec<OsString> = std::env::args_os().collect();
-    pengined::tools::run(&words).unwrap_or_else(|| pengined::remoted::run(&words))
+    pengine_tools::run(&words).unwrap_or_else(|| pengined::remoted::run(&words))
 }

@@ -102,7 +102,6 @@ fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<
 }
 
 /// Appends entries at once and without a sync, for a practice cluster.
-#[doc(hidden)]
 pub fn append_to_action_log(inputs: &Path, entries: &[LogEntry]) -> io::Result<()> {
     write_lines(&mut open_newest(&action_log_folder(inputs))?, entries)
 }

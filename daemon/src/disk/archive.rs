@@ -4,11 +4,11 @@ use std::collections::VecDeque;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use pengine_host::files::{GzipPacker, TextPart};
+use pengine_controller::core::TransitionInput;
+use pengine_host::files::GzipPacker;
 use rustix::fs::statvfs;
 
 use super::folder::{self, Access, Durability};
-use crate::core::TransitionInput;
 
 pub(super) const PREFIX: &str = "pe-input-";
 
@@ -65,20 +65,17 @@ impl Archive {
         &self.folder
     }
 
-    /// Keeps an input, and returns its path. None if no inputs are wanted.
+    /// Keeps an input that a test has as one text.
+    #[cfg(test)]
+    pub(crate) fn keep(&mut self, transition: u32, document: &str) -> io::Result<Option<PathBuf>> {
+        self.keep_input(&TransitionInput { transition, parts: pengine::TextPart::split(document) })
+    }
+
+    /// Keeps an input, and returns its path. None if no inputs are wanted. It doesn't even read the parts that the input before had.
     ///
     /// # Errors
     ///
     /// The system's error. Then the input isn't kept, or an old one could not be removed.
-    pub fn keep(&mut self, transition: u32, document: &str) -> io::Result<Option<PathBuf>> {
-        self.keep_input(&TransitionInput { transition, parts: TextPart::split(document) })
-    }
-
-    /// Like [`Archive::keep`], but doesn't even read the parts that the input before had.
-    ///
-    /// # Errors
-    ///
-    /// As [`Archive::keep`].
     pub fn keep_input(&mut self, input: &TransitionInput) -> io::Result<Option<PathBuf>> {
         if self.most == 0 {
             return Ok(None);

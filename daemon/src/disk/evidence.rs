@@ -5,9 +5,9 @@ use std::sync::{Mutex, PoisonError};
 use std::{fs, io};
 
 use pengine_control::Evidence;
+use pengine_node::digest::sha256;
 
 use super::folder::{self, Access, Durability};
-use crate::digest::sha256;
 
 /// How many failures are kept of one resource on one node.
 const MOST_IN_FILE: usize = 4;

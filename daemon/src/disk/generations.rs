@@ -5,11 +5,11 @@ use std::{fs, io};
 
 use pengine::Cib;
 use pengine_control::{SavedConfiguration, Version};
+use pengine_controller::core::version_of;
 use tracing::warn;
 
 use super::folder;
 use super::store::{PREFIX, document};
-use crate::core::version_of;
 
 /// The configurations in a store's folder that have taken effect up to a version, the oldest first.
 pub(crate) fn saved_configurations(store: &Path, newest: Version) -> Vec<SavedConfiguration> {

@@ -4,11 +4,11 @@
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use pengine_controller::worker::{InstanceChange, StartedInstance};
+use pengine_node::digest::sha256;
 use tracing::warn;
 
 use super::folder::{self, Access, Durability};
-use crate::digest::sha256;
-use crate::worker::{InstanceChange, StartedInstance};
 
 /// Where instances are kept.
 #[derive(Debug)]

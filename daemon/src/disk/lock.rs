@@ -70,6 +70,11 @@ impl Lock {
         }
         Ok(Self { file })
     }
+
+    /// The number of the process that has locked a state folder last.
+    pub(crate) fn process(state: &Path) -> io::Result<u32> {
+        fs::read_to_string(state.join("lock"))?.trim().parse().map_err(io::Error::other)
+    }
 }
 
 /// Opens a lock file, and closes it to other users: whoever can read a file can lock it.

@@ -1,7 +1,5 @@
 //! Keeps the configuration and the inputs of transitions on disk, and locks the state folder.
 
-pub use crate::former_paths::disk::*;
-
 mod action_log;
 mod archive;
 mod cib_file;
@@ -12,7 +10,6 @@ mod folder;
 mod generations;
 mod instances;
 mod lock;
-mod newest_generation;
 mod notices;
 mod open_saves;
 mod pacemaker_file;
@@ -25,7 +22,6 @@ mod runtime_writer;
 pub(crate) mod shared_inputs;
 mod standalone_fencing;
 mod store;
-mod term_record;
 mod writer_end;
 
 use std::collections::VecDeque;
@@ -34,14 +30,7 @@ use std::path::Path;
 use std::sync::mpsc as std_mpsc;
 use std::time::{Duration, Instant};
 
-use pengine_control::Version;
-use pengine_host::files::TextPart;
-use tokio::sync::mpsc;
-use tokio::task::{JoinHandle, spawn_blocking};
-use tracing::{error, info, warn};
-
 pub(crate) use action_log::ActionLogWriter;
-#[doc(hidden)]
 pub use action_log::append_to_action_log;
 pub use archive::Archive;
 pub use cib_file::{CibFile, ConfigurationError, EMPTY, first_configuration};
@@ -51,21 +40,24 @@ pub(crate) use evidence::EvidenceStore;
 pub(crate) use generations::saved_configurations;
 pub use instances::InstanceStore;
 pub use lock::{Lock, LockError};
-pub(crate) use newest_generation::NewestGeneration;
 use open_saves::{OpenSaves, is_older};
 pub(crate) use pacemaker_file::PacemakerFile;
+use pengine_control::Version;
+use pengine_controller::core::{NO_TRANSITION, Successions, Tickets, TransitionInput};
+use pengine_node::Input;
+use pengine_node::stored::{NewestGeneration, TermRecord};
+use pengine_node::term::LastTerm;
 pub use previous_mode::PreviousMode;
 pub(crate) use retirement::{forget_secrets, masked_input};
 pub use runtime_file::{RUNTIME_FOLDER, RuntimeFile};
 pub(crate) use runtime_writer::{RuntimeChange, RuntimeWriter};
 pub(crate) use standalone_fencing::take_back_disabled_fencing;
 pub use store::{Loaded, Skipped, Store, StoreError};
-pub use term_record::TermRecord;
+use tokio::sync::mpsc;
+use tokio::task::{JoinHandle, spawn_blocking};
+use tracing::{error, info, warn};
 
-use crate::core::{NO_TRANSITION, Successions, Tickets, TransitionInput};
 use crate::inbox::Inbox;
-use crate::node::NodeEvent;
-use crate::term::LastTerm;
 
 /// The folder of configurations in a state folder.
 const CONFIGURATION: &str = "configuration";
@@ -100,14 +92,8 @@ pub struct Disk {
 }
 
 impl Disk {
-    /// Starts to write. The results go to the inbox.
-    #[must_use]
-    pub fn start(store: Store, archive: Archive, inbox: Inbox) -> Self {
-        Self::start_with(store, archive, inbox, None)
-    }
-
-    /// Like [`Self::start`], and keeps Pacemaker's file up to date, beginning with this configuration.
-    pub(crate) fn start_with(store: Store, archive: Archive, inbox: Inbox, copy: Option<(PacemakerFile, String)>) -> Self {
+    /// Starts to write. The results go to the inbox. `copy` is Pacemaker's file to keep up to date, with its first configuration.
+    pub(crate) fn start(store: Store, archive: Archive, inbox: Inbox, copy: Option<(PacemakerFile, String)>) -> Self {
         let (saves, waiting) = std_mpsc::channel();
         let saving = spawn_blocking(move || save_all(store, &waiting, &inbox, copy));
         let (inputs, waiting) = mpsc::channel(MAX_WAITING_INPUTS);
@@ -115,7 +101,7 @@ impl Disk {
         Self { saves, saving, inputs, archiving }
     }
 
-    /// Saves a configuration. [`NodeEvent::Saved`] brings the result.
+    /// Saves a configuration. [`Input::Saved`] brings the result.
     pub fn save(&self, version: Version, xml: String) {
         self.keep(SaveRequest::Configuration(version, xml));
     }
@@ -147,12 +133,7 @@ impl Disk {
     }
 
     /// Keeps the input of a transition.
-    pub fn archive(&self, transition: u32, xml: String) {
-        self.archive_input(TransitionInput { transition, parts: TextPart::split(&xml) });
-    }
-
-    /// Keeps an input that is split already.
-    pub fn archive_input(&self, input: TransitionInput) {
+    pub fn archive(&self, input: TransitionInput) {
         let transition = input.transition;
         if self.inputs.try_send(input).is_err() {
             warn!("the input of transition {transition} is not kept: too many are waiting");
@@ -239,7 +220,7 @@ fn save_all(
                     OpenSaves::close(&store);
                 }
                 for version in answered {
-                    inbox.send_blocking(NodeEvent::Saved(version, result.clone()));
+                    inbox.send_blocking(Input::Saved(version, result.clone()));
                 }
                 if is_saved {
                     copy = copy.map(|(file, _)| (file, xml));
@@ -304,7 +285,7 @@ fn archive_all(mut archive: Archive, mut waiting: mpsc::Receiver<TransitionInput
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::inbox::Input;
+    use crate::inbox::Incoming;
 
     #[tokio::test]
     async fn configurations_are_saved_in_order_and_then_reported() {
@@ -312,15 +293,15 @@ mod tests {
         let (store, _) = Store::open(folder.path(), 10).unwrap();
         let archive = Archive::open(folder.path(), 10).unwrap();
         let (inbox, mut receiver) = Inbox::new();
-        let disk = Disk::start(store, archive, inbox);
+        let disk = Disk::start(store, archive, inbox, None);
         let versions: Vec<Version> = (1..=20).map(|epoch| Version { epoch, ..Version::default() }).collect();
         for &version in &versions {
             disk.save(version, format!("<cib epoch=\"{}\"/>", version.epoch));
-            disk.archive(version.epoch, "<cib/>".to_owned());
+            disk.archive(TransitionInput { transition: version.epoch, parts: pengine::TextPart::split("<cib/>") });
         }
         for &version in &versions {
-            let Some(Input::Event(told)) = receiver.inputs.recv().await else { unreachable!() };
-            assert_eq!(told, NodeEvent::Saved(version, Ok(())));
+            let Some(Incoming::Input(told)) = receiver.inputs.recv().await else { unreachable!() };
+            assert_eq!(told, Input::Saved(version, Ok(())));
         }
         disk.close().await;
         let (_, loaded) = Store::open(folder.path(), 10).unwrap();

@@ -7,11 +7,11 @@ use std::io;
 
 use pengine::Cib;
 use pengine_control::Version;
+use pengine_controller::core::version_of;
 use tracing::warn;
 
 use super::folder;
 use super::store::{Store, document};
-use crate::core::version_of;
 
 const PREFIX: &str = "unacknowledged-";
 

@@ -9,16 +9,16 @@ use std::{fs, io};
 
 use pengine::check::new_findings;
 use pengine::cib::{EditableCib, TimeZone};
+use pengine_controller::core::Checks;
 use pengine_host::files::NewFile;
 use pengine_host::users::User;
+use pengine_node::digest::sha256;
 use serde::{Deserialize, Serialize};
 use tracing::{error, info, warn};
 
 use super::folder::{self, Access, Durability};
 use super::store::Store;
 use super::{ConfigurationError, EMPTY, first_configuration};
-use crate::core::Checks;
-use crate::digest::sha256;
 
 /// The compatibility package has this link to Pacemaker's directory.
 const LINK: &str = "/usr/lib/pengine/pacemaker-cib";
@@ -116,7 +116,7 @@ impl PacemakerFile {
         Self::forget(store)?;
         let Some(directory) = self.directory()? else { return Ok(()) };
         let text = for_clients(saved).ok_or(io::ErrorKind::InvalidData)?;
-        let files = Files { directory, owner: User::try_named("hacluster")? };
+        let files = Files { directory, owner: User::named("hacluster")? };
         files.create_directory()?;
         let old = present(fs::read(files.directory.join(CURRENT)))?;
         let mut next = files.next_checkpoint()?;

@@ -39,9 +39,10 @@ impl PreviousMode {
 mod tests {
     use std::fs;
 
+    use pengine_node::term::{LastTerm, NodeId, Term};
+
     use super::*;
     use crate::disk::Store;
-    use crate::term::{LastTerm, NodeId, Term};
 
     #[test]
     fn a_folder_records_the_mode_of_its_daemon() {

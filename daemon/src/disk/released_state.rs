@@ -8,12 +8,12 @@ use std::process::Command;
 
 use pengine::Cib;
 use pengine::history::ActionLog;
+use pengine_node::lineage::Lineage;
+use pengine_node::recovery::Migration;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use super::{Archive, EvidenceStore, InstanceStore, PreviousMode, Store};
-use crate::cluster::Lineage;
-use crate::node::Memo;
 use crate::recorded::{self, assert_kept};
 
 /// What a running node of a release had saved, without its programs, its lock and its note of the boot.
@@ -102,8 +102,24 @@ fn a_node_of_0abdb427_also_keeps_its_actions_evidence_and_memo() {
 
     assert_actions_and_evidence(state.path());
 
-    let memo = value_in(&state.path().join("memo.json"));
-    assert_kept(&memo, &json!(serde_json::from_value::<(String, Memo)>(memo.clone()).unwrap()));
+    let (_, instances) = InstanceStore::open(&state.path().join("agents")).unwrap();
+    let (file, migration) = (state.path().join("memo.json"), Migration { node_id: "1", cib: &cib, instances: &instances });
+    let (boot, memo) = migration.read(&std::fs::read(&file).unwrap(), std::time::Duration::ZERO).unwrap();
+    let (old, new) = (value_in(&file), json!(memo));
+    assert_eq!(boot, old[0]);
+    assert_kept(&old[1]["tickets"], &new["tickets"]);
+    assert_kept(&old[1]["node"]["operations"]["running"], &new["state"]["work"]["running"]);
+    assert_eq!(new["state"]["work"]["instances"].as_object().unwrap().len(), instances.len());
+    let own_state = new["state"]["states"]["alice"].as_str().unwrap();
+    for part in [r#"name="fail-count-web#monitor_2000" value="1""#, r#"name="mark" value="1""#, r#"id="slow_last_0""#] {
+        assert!(own_state.contains(part), "{own_state}");
+    }
+
+    // A failure that nothing has ended yet keeps its entry, too.
+    let failing = std::fs::read_to_string(&file).unwrap().replace(r#""is_newest":false"#, r#""is_newest":true"#);
+    let (_, memo) = migration.read(failing.as_bytes(), std::time::Duration::ZERO).unwrap();
+    let own_state = json!(memo)["state"]["states"]["alice"].to_string();
+    assert!(own_state.contains("web_last_failure_0") && own_state.contains("No process state file found"), "{own_state}");
 }
 
 /// A monitor had failed, and a node was fenced. A test of the executor reads the memo and the call records.

@@ -1,12 +1,12 @@
 //! Writes the files for the next run of the daemon in a thread, so that a stalled disk doesn't stop the event loop.
 
+use pengine_controller::core::{Attributes, Tickets};
+use pengine_controller::worker::InstanceChange;
 use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::error;
 
 use super::{InstanceStore, RuntimeFile, writer_end};
-use crate::core::{Attributes, Tickets};
-use crate::worker::InstanceChange;
 
 /// Something for the next run.
 #[derive(Debug)]

@@ -4,12 +4,11 @@ use std::{fs, io};
 
 use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef};
-use pengine_controller::core::has_no_use_for_fencing;
+use pengine_controller::core::{has_no_use_for_fencing, version_of};
 use tracing::{info, warn};
 
 use super::folder;
 use super::store::{PREFIX, Store, TERM, document};
-use crate::core::version_of;
 
 /// The record that says that the store has no such value. Any later one is a person's.
 const SETTLED: &str = "fencing-settled";

@@ -9,15 +9,15 @@ use std::path::{Path, PathBuf};
 use std::{fs, io};
 
 use pengine::{Cib, CibError};
+use pengine_controller::core::{Successions, Tickets};
+use pengine_node::digest::sha256;
+use pengine_node::term::LastTerm;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tracing::warn;
 
 use super::CONFIGURATION;
 use super::folder::{self, Access, Durability};
-use crate::core::{Successions, Tickets};
-use crate::digest::sha256;
-use crate::term::LastTerm;
 
 pub(super) const PREFIX: &str = "generation-";
 const SUFFIX: &str = ".xml";
@@ -292,11 +292,11 @@ pub(super) fn document(mut file: Vec<u8>) -> Option<String> {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use pengine_node::term::{NodeId, Term};
     use proptest::prelude::*;
     use tempfile::{TempDir, tempdir};
 
     use super::*;
-    use crate::term::{NodeId, Term};
 
     fn filled(documents: &[&str]) -> TempDir {
         let state = tempdir().unwrap();

@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
+use pengine_node::disk_watch::{DISK_HANGS, DISK_PATIENCE_MS};
 use tokio::task::JoinHandle;
 use tokio::time::timeout;
 use tracing::error;
-
-use crate::disk_watch::{DISK_HANGS, DISK_PATIENCE_MS};
 
 /// Waits until a writer has written the rest, but not for a disk that hangs (NODE-60). `what` is what it writes.
 pub(super) async fn wait(writer: JoinHandle<()>, what: &str) {

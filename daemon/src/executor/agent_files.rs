@@ -6,10 +6,10 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::SystemTime;
 
+use pengine_controller::core::{Agent, AgentClass};
 use tokio::task::spawn_blocking;
 
 use super::ExecutorSettings;
-use crate::core::{Agent, AgentClass};
 
 /// One version of an agent's program.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -11,6 +11,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use pengine::agent::SecretValues;
+use pengine_controller::core::AgentCall;
 use tokio::time::timeout;
 use tracing::{debug, error, info, warn};
 
@@ -18,7 +19,6 @@ use super::secrets::one_line;
 use super::settings::ExecutorSettings;
 use super::streams::Tail;
 use super::{folders, reason};
-use crate::core::AgentCall;
 
 /// How often the file is read while an agent runs.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);

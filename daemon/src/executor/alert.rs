@@ -8,6 +8,8 @@ use jiff::ZonedDateTime;
 use jiff::fmt::strtime;
 use pengine::agent::{SecretNames, SecretValues};
 use pengine_control::{AgentRequest, Lifetime, Request};
+use pengine_controller::alerts::Alert;
+use pengine_controller::core::{CallEnd, FAILED_ALERT};
 use pengine_host::users::User;
 use rustix::process::geteuid;
 use tokio::sync::{Mutex, Semaphore};
@@ -19,8 +21,6 @@ use super::ExecutorSettings;
 use super::call_limits::CallLimits;
 use super::environment::{self, Environment};
 use super::process::{Program, ProgramResult};
-use crate::alerts::Alert;
-use crate::core::{CallEnd, FAILED_ALERT};
 use crate::inbox::Inbox;
 
 /// How many agents run at once for one recipient of an alert.
@@ -180,7 +180,14 @@ impl AlertRunner {
 
 /// Alert agents must not run as root, even if no user can be looked up.
 fn unprivileged() -> User {
-    USERS.into_iter().find_map(User::named).unwrap_or_else(User::nobody)
+    for name in USERS {
+        match User::named(name) {
+            Ok(Some(user)) => return user,
+            Ok(None) => {}
+            Err(error) => warn!("alert agents don't run as {name}, because that user can't be looked up: {error}"),
+        }
+    }
+    User::nobody()
 }
 
 /// The time in the format of an agent. If the format can't be used, the seconds since the epoch.

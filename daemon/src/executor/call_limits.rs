@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
+use pengine_controller::core::CallEnd;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until};
 
 use super::concurrency::Place;
-use crate::core::CallEnd;
 
 /// When a call must end, even if it isn't done.
 #[derive(Debug, Clone)]

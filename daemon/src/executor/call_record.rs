@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::process::ProgramResult;
 use super::process_info::{ProcessInfo, TICK_MS, Variables, ticks_since_boot};
 use super::process_tree::Process;
-use super::{ExecutorSettings, folders, older_daemon};
+use super::{ExecutorSettings, files_of_0_1_2, folders};
 
 /// The variable with the path of an agent's record.
 pub(super) const VARIABLE: &str = pengine_tools::CALL_VARIABLE;
@@ -94,7 +94,7 @@ impl Record {
         };
         // The last line may be incomplete, and is then no note of any version.
         for line in String::from_utf8_lossy(&bytes).lines() {
-            for note in serde_json::from_str(line).map_or_else(|_| older_daemon::notes(line, path), |note| vec![note]) {
+            for note in serde_json::from_str(line).map_or_else(|_| files_of_0_1_2::notes(line, path), |note| vec![note]) {
                 match note {
                     Note::Begun(beginning) => record.beginning = Some(beginning),
                     Note::Agent(agent) => record.agent = Some(agent),

@@ -5,11 +5,11 @@ use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use pengine_controller::core::{AgentCall, AgentClass, Urgency};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::time::sleep;
 
 use super::call_record::Record;
-use crate::core::{AgentCall, AgentClass, Urgency};
 use crate::open_files;
 
 /// After this time an agent makes room for another one, whatever it does.

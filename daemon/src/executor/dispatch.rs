@@ -4,6 +4,9 @@ use std::io;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use pengine_controller::core::{AgentCall, AgentClass};
+use pengine_node::Input;
+
 use super::Context;
 use super::call_limits::CallLimits;
 use super::call_record::{self, Note, Record, RecordFile};
@@ -15,8 +18,6 @@ use super::process::{Program, ProgramResult};
 use super::runner::NotDone;
 use super::service_pipes::Origin;
 use super::streams::MAX_KEPT;
-use crate::core::{AgentCall, AgentClass};
-use crate::node::NodeEvent;
 
 /// How much of a fence device's list is kept. Only a program that has gone wrong writes more.
 const MAX_LIST: usize = 64 * 1024 * 1024;
@@ -97,7 +98,7 @@ impl Context {
         let tell_node = async {
             let mut extra = limits.extra.clone();
             while extra.changed().await.is_ok() {
-                self.inbox.send(NodeEvent::CallExtended(call.id, limits.rest().as_millis().try_into().unwrap_or(u32::MAX))).await;
+                self.inbox.send(Input::CallExtended(call.id, limits.rest().as_millis().try_into().unwrap_or(u32::MAX))).await;
             }
             std::future::pending().await
         };

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io};
 
+use pengine_controller::core::base_name;
 use rustix::process::Pid;
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
@@ -14,7 +15,6 @@ use super::process::{Output, ProgramResult};
 use super::process_info::Variables;
 use super::process_tree::{Process, ProcessTree, Unfinished};
 use super::{ExecutorSettings, environment, folders, runner};
-use crate::core::base_name;
 
 /// How often to check whether an agent has ended.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);

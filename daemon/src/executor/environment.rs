@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::Path;
 
+use pengine_controller::core::AgentCall;
 use pengine_host::agents::{Agent, Class, ocf_variables};
 
 use super::agent_log::AgentLog;
 use super::{ExecutorSettings, folders};
-use crate::core::AgentCall;
 
 /// Variables and their values.
 pub(super) type Environment = BTreeMap<String, OsString>;
@@ -141,8 +141,9 @@ pub(super) fn log_to(environment: &mut Environment, log: &AgentLog<'_>) {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use pengine_controller::core::{Agent, AgentClass, CallId};
+
     use super::*;
-    use crate::core::{Agent, AgentClass, CallId};
 
     /// EXEC-20: a daemon that runs as root leaves marks in the agents' usual folder.
     #[test]

@@ -9,10 +9,10 @@ use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _, PermissionsExt as 
 use std::path::{Path, PathBuf};
 
 use pengine_host::files::NewFile;
+use pengine_node::digest::sha256;
 
 use super::ExecutorSettings;
 use super::process_info::ProcessInfo;
-use crate::digest::sha256;
 use crate::disk::RUNTIME_FOLDER;
 
 /// The variable with the folder of marks.

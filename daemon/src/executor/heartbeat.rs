@@ -1,14 +1,13 @@
 //! Scripts of Heartbeat 1. They get positional arguments, then the action.
 
 use pengine::agent::SecretValues;
+use pengine_controller::core::AgentCall;
 
-use super::Context;
 use super::agent_files::AgentFile;
 use super::call_limits::CallLimits;
-use super::environment;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::{Output, Program};
-use crate::core::AgentCall;
+use super::{Context, environment};
 
 pub(super) async fn run(
     context: &Context,

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use pengine::agent::SecretValues;
+use pengine_controller::core::{AgentCall, CallEnd, CallResult, RELOAD_AGENT};
 use pengine_host::agents::METADATA_TIMEOUT;
+use pengine_node::Input;
 use tokio::time::timeout;
 
 use super::outcome::ocf_status;
 use super::{Context, Executor, reason, secrets};
-use crate::core::{AgentCall, CallEnd, CallResult, RELOAD_AGENT};
 use crate::inbox::Inbox;
-use crate::node::NodeEvent;
 
 /// The agents of this machine. Their meta-data stand for those of the agents on remote nodes (REMOTE-17).
 #[derive(Debug, Clone)]
@@ -30,7 +30,7 @@ impl LocalAgents {
         let file = file.ok().and_then(Result::ok).flatten();
         let taken = self.0.metadata.take(&self.0.settings, &call.agent, &call.action, file.as_ref()).await;
         if let Some((metadata, true)) = &taken {
-            inbox.send(NodeEvent::MetadataRead(call.agent.clone(), metadata.clone())).await;
+            inbox.send(Input::MetadataRead(call.agent.clone(), metadata.clone())).await;
         }
         // The call keeps its mark, because the agent on the remote node may advise more, or exist only there.
         self.0.metadata.extend(call, inbox).await;

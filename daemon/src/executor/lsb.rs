@@ -1,14 +1,13 @@
 //! Init scripts, as the Linux Standard Base defines them.
 
 use pengine::agent::SecretValues;
+use pengine_controller::core::AgentCall;
 
-use super::Context;
 use super::agent_files::AgentFile;
 use super::call_limits::CallLimits;
-use super::environment;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::Program;
-use crate::core::AgentCall;
+use super::{Context, environment};
 
 pub(super) async fn run(context: &Context, call: &AgentCall, file: Option<&AgentFile>, limits: &CallLimits) -> CallOutcome {
     let settings = &context.settings;

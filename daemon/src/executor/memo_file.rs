@@ -7,16 +7,11 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use pengine_host::files::{Durability, NewFile};
+use pengine_node::recovery::{Memo, MemoEntry, room_after};
 
 use super::folders;
-use crate::node::{Memo, MemoEntry};
 
 pub(super) const NAME: &str = "memo.jsonl";
-
-/// How many bytes of changes may follow a snapshot. They grow with it, so that a change costs the same in a cluster of any size.
-pub(crate) fn room_after(snapshot_bytes: usize) -> usize {
-    1024 * 1024 + 2 * snapshot_bytes
-}
 
 #[derive(Debug)]
 pub(super) struct MemoFile {

@@ -9,12 +9,12 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use std::{fs, io};
 
+use pengine_controller::core::{CallId, NodeNote, ReportSource, WorkNote};
+use pengine_node::recovery::{Memo, MemoEntry, Migration};
 use tracing::warn;
 
 use super::memo_file::{self, MemoFile};
-use super::{ExecutorSettings, call_record, folders, older_daemon};
-use crate::core::{CallId, NodeNote, ReportSource, WorkNote};
-use crate::node::{Memo, MemoEntry};
+use super::{ExecutorSettings, call_record, files_of_0_1_2, folders};
 
 /// How often the daemon shows that it still runs, or tries again to write the memo.
 pub(super) const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
@@ -65,13 +65,25 @@ pub(crate) fn forget_memo(settings: &ExecutorSettings) -> io::Result<()> {
     folders_of(settings).iter().try_for_each(|folder| folders::unless_missing(fs::remove_dir_all(folder)))
 }
 
+/// The memo that the running daemon has written so far. None if it keeps none, or is too old to keep one like ours.
+pub(crate) fn running_memo(settings: &ExecutorSettings) -> io::Result<Option<Memo>> {
+    for folder in folders_of(settings) {
+        match memo_file::read(&folder) {
+            Ok((boot, memo)) => return Ok((boot == folders::boot()?).then_some(memo)),
+            Err(error) if is_missing(&error) => {}
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(None)
+}
+
 fn is_missing(error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::NotFound
 }
 
 impl MemoStore {
     /// Opens the store, and reads the memo of an earlier daemon since the boot.
-    pub(super) fn open(settings: &ExecutorSettings) -> io::Result<(Self, Option<Memo>)> {
+    pub(super) fn open(settings: &ExecutorSettings, migration: Migration<'_>) -> io::Result<(Self, Option<Memo>)> {
         let store = Self {
             folders: folders_of(settings),
             boot: folders::boot()?,
@@ -81,7 +93,7 @@ impl MemoStore {
         // Records may have gone with the folder, and a memo in the spare one would take their calls for ones that never began.
         let was_cleaned = !store.folders[0].try_exists()?;
         fs::create_dir_all(&store.folders[0])?;
-        let mut memo = store.read().filter(|memo| !was_cleaned || memo.state.work.running.is_empty());
+        let mut memo = store.read(migration).filter(|memo| !was_cleaned || memo.state.work.running.is_empty());
         if let Some(memo) = &mut memo {
             // A new plan has to decide on the operations that never began. Their numbers are used again.
             memo.state.work.running.retain(|&call, command| {
@@ -111,10 +123,10 @@ impl MemoStore {
     }
 
     /// Both folders have a memo only after a crash within an event, which has then had no effects. So either one is right.
-    fn read(&self) -> Option<Memo> {
+    fn read(&self, migration: Migration<'_>) -> Option<Memo> {
         let [usual, spare] = &self.folders;
         let read = memo_file::read(usual)
-            .or_else(|error| if is_missing(&error) { older_daemon::memo(usual) } else { Err(error) })
+            .or_else(|error| if is_missing(&error) { files_of_0_1_2::memo(usual, migration) } else { Err(error) })
             .or_else(|error| if is_missing(&error) { memo_file::read(spare) } else { Err(error) });
         match read {
             Ok((boot, memo)) => (boot == self.boot).then_some(memo),

@@ -5,16 +5,16 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use pengine::agent;
+use pengine_controller::core::{Agent, AgentAction, AgentCall, AgentClass, AgentMetadata, AgentParameter, CallId};
 use pengine_host::agents::METADATA_TIMEOUT;
+use pengine_node::Input;
 use tokio::sync::Mutex;
 
 use super::agent_files::AgentFile;
 use super::call_limits::CallLimits;
 use super::process::{Program, ProgramResult};
 use super::{ExecutorSettings, ocf, stonith};
-use crate::core::{Agent, AgentAction, AgentCall, AgentClass, AgentMetadata, AgentParameter, CallId};
 use crate::inbox::Inbox;
-use crate::node::NodeEvent;
 
 /// How often an agent is asked for meta-data that it can't print.
 const MAX_TRIES: u32 = 3;
@@ -76,7 +76,7 @@ impl MetadataCache {
     pub(super) async fn extend(&self, call: &mut AgentCall, inbox: &Inbox) {
         if let Some(timeout_ms) = self.longer_timeout_ms(call).await {
             call.set_timeout(timeout_ms);
-            inbox.send(NodeEvent::CallExtended(call.id, timeout_ms)).await;
+            inbox.send(Input::CallExtended(call.id, timeout_ms)).await;
         }
     }
 

@@ -14,6 +14,7 @@ mod earlier_calls;
 mod environment;
 mod evidence;
 mod exits;
+mod files_of_0_1_2;
 mod folders;
 mod heartbeat;
 mod job;
@@ -26,7 +27,6 @@ mod memo_file;
 mod memo_store;
 mod metadata;
 mod ocf;
-mod older_daemon;
 mod outcome;
 mod own_agents;
 mod process;
@@ -52,42 +52,40 @@ use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
+#[cfg(feature = "corosync")]
+pub(crate) use folders::boot;
 use pengine::agent::SecretValues;
+use pengine_controller::core::{AgentCall, CallEnd, CallId, CallResult, ProcessExit};
+use pengine_node::Input;
+use pengine_node::recovery::{Memo, MemoEntry, Migration};
 use tokio::sync::{Mutex, mpsc, watch};
 use tokio::time::sleep;
 
 use self::agent_files::AgentFiles;
 use self::agent_log::LogFolder;
+pub use self::alert::AlertRunner;
 use self::concurrency::ConcurrencyLimits;
 use self::earlier_calls::Leftovers;
 use self::evidence::Collector;
+pub(crate) use self::evidence::Sharing;
 use self::exits::Exits;
 use self::known_secrets::KnownSecrets;
-use self::memo_store::{MemoStore, REFRESH_INTERVAL};
-use self::metadata::MetadataCache;
-use self::runner::Runner;
-use self::service_files::ServiceFiles;
-use self::systemd::Systemd;
-use crate::core::{AgentCall, CallEnd, CallId, CallResult, ProcessExit};
-use crate::disk::EvidenceStore;
-use crate::inbox::Inbox;
-use crate::node::{Memo, MemoEntry, NodeEvent};
-
-pub use self::alert::AlertRunner;
-pub(crate) use self::evidence::Sharing;
 pub(crate) use self::launch::running_program;
 #[cfg(feature = "remote")]
 pub(crate) use self::local_agents::{LocalAgents, tidy};
-#[cfg(test)]
-pub(crate) use self::memo_file::room_after;
-pub(crate) use self::memo_store::forget_memo;
+use self::memo_store::{MemoStore, REFRESH_INTERVAL};
+pub(crate) use self::memo_store::{forget_memo, running_memo};
+use self::metadata::MetadataCache;
 pub use self::own_agents::write_own_agents;
+use self::runner::Runner;
 pub(crate) use self::runner::{ARGUMENT as RUNNER_ARGUMENT, serve as run_agents};
+use self::service_files::ServiceFiles;
 pub(crate) use self::service_files::{ARGUMENT as READER_ARGUMENT, serve as read_service_files};
 pub use self::settings::ExecutorSettings;
 pub(crate) use self::stonith::why_no_fence_agent;
-#[cfg(feature = "corosync")]
-pub(crate) use folders::boot;
+use self::systemd::Systemd;
+use crate::disk::EvidenceStore;
+use crate::inbox::Inbox;
 
 /// Calls agents: a limited number at once, and each for a limited time. It needs a tokio runtime with I/O and time.
 #[derive(Debug)]
@@ -127,26 +125,26 @@ struct Context {
 }
 
 impl Executor {
-    /// An executor that sends results as [`NodeEvent::CallEnded`], and meta-data of agents as [`NodeEvent::MetadataRead`].
+    /// An executor that sends results as [`Input::CallEnded`], and meta-data of agents as [`Input::MetadataRead`].
+    /// `reader` is the program that reads the files of services. Without one, none are read.
     ///
     /// # Errors
     ///
     /// The agents' state folder can't be prepared.
-    pub fn new(settings: ExecutorSettings, inbox: Inbox) -> io::Result<Self> {
-        Self::with_reader(settings, inbox, None)
-    }
-
-    /// Like [`Self::new`], with the program of `pengined` or `pengine-remoted`, which reads the pid files of services.
-    #[doc(hidden)]
-    pub fn with_reader(settings: ExecutorSettings, inbox: Inbox, reader: Option<PathBuf>) -> io::Result<Self> {
+    pub fn new(settings: ExecutorSettings, inbox: Inbox, reader: Option<PathBuf>) -> io::Result<Self> {
         folders::prepare(&settings)?;
         Self::with_memos(settings, inbox, None, None, reader)
     }
 
     /// Like [`Self::new`], and returns the memo of a crashed daemon. `program` understands [`RUNNER_ARGUMENT`] and [`READER_ARGUMENT`].
-    pub(crate) fn resume(settings: ExecutorSettings, inbox: Inbox, program: Option<PathBuf>) -> io::Result<(Self, Option<Memo>)> {
+    pub(crate) fn resume(
+        settings: ExecutorSettings,
+        inbox: Inbox,
+        program: Option<PathBuf>,
+        migration: Migration<'_>,
+    ) -> io::Result<(Self, Option<Memo>)> {
         folders::prepare(&settings)?;
-        let ((memos, memo), pipes) = (MemoStore::open(&settings)?, folders::of_pipes(&settings)?);
+        let ((memos, memo), pipes) = (MemoStore::open(&settings, migration)?, folders::of_pipes(&settings)?);
         let runner = program.clone().map(|program| Runner::start(program, pipes));
         let executor = Self::with_memos(settings, inbox, Some(memos), runner, program)?;
         let devices = memo.as_ref().map(Memo::started_devices).transpose().map_err(io::Error::other)?;
@@ -234,7 +232,7 @@ impl Executor {
             let result = context.handle(&call, cancelled).await;
             context.exits.after(&context, &call, &result);
             tracing::debug!(resource = call.resource, action = call.action, ?result, "call ended");
-            context.inbox.send(NodeEvent::CallEnded(call.id, result)).await;
+            context.inbox.send(Input::CallEnded(call.id, result)).await;
         });
     }
 

@@ -1,17 +1,16 @@
 //! Agents of the Open Cluster Framework.
 
 use pengine::agent::SecretValues;
+use pengine_controller::core::{Agent, AgentCall, RELOAD_AGENT};
 use pengine_host::agents::DEFAULT_PROVIDER;
 
-use super::Context;
 use super::agent_files::AgentFile;
 use super::agent_log::AgentLog;
 use super::call_limits::CallLimits;
-use super::environment;
 use super::outcome::CallOutcome;
 use super::process::Program;
 use super::settings::ExecutorSettings;
-use crate::core::{Agent, AgentCall, RELOAD_AGENT};
+use super::{Context, environment};
 
 /// The interpreter of our own agents.
 const SHELL: &str = "/bin/sh";

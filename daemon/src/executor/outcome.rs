@@ -1,12 +1,12 @@
 //! The result of a call without its times.
 
 use pengine::agent::SecretValues;
+use pengine_controller::core::{CallEnd, CallResult};
 
 use super::process::{Output, ProgramResult};
 use super::process_tree::Unfinished;
 use super::reason;
 use super::secrets::hide_in_process;
-use crate::core::{CallEnd, CallResult};
 
 /// Exit statuses in OCF's terms.
 pub(super) mod ocf_status {

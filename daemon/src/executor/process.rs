@@ -13,6 +13,7 @@ use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
 use pengine::agent::SecretValues;
+use pengine_controller::core::CallEnd;
 use pengine_host::users::User;
 use rustix::process::Pid;
 use serde::{Deserialize, Serialize};
@@ -26,7 +27,6 @@ use super::launch;
 use super::process_tree::{ProcessTree, Unfinished};
 use super::service_pipes::Origin;
 use super::streams::{MAX_KEPT, Stream};
-use crate::core::CallEnd;
 
 /// How long to read the streams after the program's end if something keeps them open, such as a `tee` that its output passes.
 const DRAIN: Duration = Duration::from_millis(20);

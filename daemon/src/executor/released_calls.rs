@@ -1,11 +1,11 @@
 //! The memo and the call records of a released daemon that has crashed with two starts under way. One of them has ended since.
 #![allow(clippy::unwrap_used)]
 
+use pengine_node::recovery::MemoEntry;
 use serde_json::json;
 
 use super::call_record::{Note, Record};
 use super::memo_file;
-use crate::node::MemoEntry;
 use crate::recorded;
 
 #[test]

@@ -3,11 +3,11 @@
 //! of its messages.
 
 use pengine::agent::{STORED_SECRET, SecretNames, SecretValues};
+use pengine_controller::core::{AgentCall, AgentMetadata, base_name};
 use pengine_host::agents::SecretFiles;
 
 use super::process_tree::Unfinished;
 use super::settings::ExecutorSettings;
-use crate::core::{AgentCall, AgentMetadata, base_name};
 
 /// Puts the secrets into the parameters of a call. The error names all that can't be used.
 pub(super) fn reveal(

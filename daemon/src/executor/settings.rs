@@ -7,10 +7,9 @@ use std::sync::OnceLock;
 use std::time::Duration;
 
 use pengine_control::DEFAULT_SOCKET;
+use pengine_controller::core::{Agent, AgentClass};
 use pengine_host::agents::{self, AgentFolders};
 use rustix::process::geteuid;
-
-use crate::core::{Agent, AgentClass};
 
 /// Where agents are, and how they run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -94,7 +93,7 @@ impl ExecutorSettings {
         // folder of a socket may be open to other users.
         let for_calls = Path::new(DEFAULT_SOCKET).parent().filter(|_| socket == Path::new(DEFAULT_SOCKET)).unwrap_or(&state);
         for folder in [&state, for_calls] {
-            crate::tools::install(&folder.join("tools"))?;
+            pengine_tools::install(&folder.join("tools"))?;
             super::write_own_agents(&folder.join("ocf"))?;
         }
         let first_roots: Vec<PathBuf> = first_roots.iter().map(absolute).collect::<Result<_, _>>()?;

@@ -5,6 +5,8 @@
 use std::time::{Duration, Instant};
 
 use pengine::agent::SecretValues;
+use pengine_controller::core::{AgentCall, AgentClass, AgentMetadata, CallEnd, Urgency};
+use pengine_node::Input;
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
@@ -13,8 +15,6 @@ use super::call_limits::{CallLimits, cancellation};
 use super::concurrency::{PLACE_TIME, Permit};
 use super::outcome::{CallOutcome, ocf_status};
 use super::{Context, exits, heartbeat, lsb, ocf, secrets, service, stonith};
-use crate::core::{AgentCall, AgentClass, AgentMetadata, CallEnd, Urgency};
-use crate::node::NodeEvent;
 
 /// How often the coordinator hears that a call still waits.
 const REMINDER_INTERVAL: Duration = Duration::from_secs(1);
@@ -48,7 +48,7 @@ impl Context {
             if let Some(outcome) = outcome {
                 return (outcome, begun);
             }
-            self.inbox.send(NodeEvent::CallExtended(call.id, call.timeout_ms)).await;
+            self.inbox.send(Input::CallExtended(call.id, call.timeout_ms)).await;
         }
     }
 
@@ -61,7 +61,7 @@ impl Context {
         loop {
             match timeout(REMINDER_INTERVAL, &mut turn).await {
                 Ok(turn) => return turn,
-                Err(_) => self.inbox.send(NodeEvent::CallExtended(call.id, call.timeout_ms)).await,
+                Err(_) => self.inbox.send(Input::CallExtended(call.id, call.timeout_ms)).await,
             }
         }
     }
@@ -91,7 +91,7 @@ impl Context {
         let metadata = self.metadata.take(&self.settings, &call.agent, &call.action, file.as_ref()).await;
         if let Some((metadata, true)) = &metadata {
             // Only one call gets this to send, and it may be cancelled while the inbox is full.
-            let (inbox, event) = (self.inbox.clone(), NodeEvent::MetadataRead(call.agent.clone(), metadata.clone()));
+            let (inbox, event) = (self.inbox.clone(), Input::MetadataRead(call.agent.clone(), metadata.clone()));
             drop(tokio::spawn(async move { inbox.send(event).await }).await);
         }
         let mut permit = Permit::default();

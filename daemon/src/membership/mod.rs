@@ -1,7 +1,5 @@
 //! Finds out which nodes are online.
 
-pub use crate::former_paths::membership::*;
-
 #[cfg(feature = "corosync")]
 mod corosync;
 mod standalone;
@@ -10,14 +8,12 @@ use std::future::Future;
 use std::io;
 
 #[cfg(feature = "corosync")]
-pub(crate) use corosync::CorosyncNode;
-#[cfg(feature = "corosync")]
-pub use corosync::{Corosync, CorosyncError, Outgoing, configured_name};
+pub use corosync::{Corosync, CorosyncError, Outgoing};
+use pengine_controller::core::{Member, Membership};
+use pengine_node::Input;
 pub use standalone::{Standalone, node_id};
 
-use crate::core::{Member, Membership};
 use crate::inbox::Inbox;
-use crate::node::NodeEvent;
 
 /// The saved inputs of the other nodes.
 pub(crate) trait InputSource: std::fmt::Debug + Send + Sync {
@@ -47,7 +43,7 @@ pub async fn watch(mut source: impl MembershipSource, local: Member, inbox: Inbo
             }
         };
         tracing::info!(members = membership.members.len(), quorum = membership.quorum, "membership by {}", source.name());
-        inbox.send(NodeEvent::MembershipChanged(membership)).await;
+        inbox.send(Input::MembershipChanged(membership)).await;
         if is_last {
             return;
         }
@@ -58,7 +54,7 @@ pub async fn watch(mut source: impl MembershipSource, local: Member, inbox: Inbo
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::inbox::Input;
+    use crate::inbox::Incoming;
 
     /// Returns two memberships, and then an error.
     struct Brief(Vec<Membership>);
@@ -82,8 +78,8 @@ mod tests {
         watch(Brief(vec![both.clone(), alone.clone()]), member("alice"), inbox).await;
         let lost = Membership { quorum: false, ..alone.clone() };
         for expected in [alone, both, lost] {
-            let Some(Input::Event(told)) = receiver.inputs.recv().await else { unreachable!() };
-            assert_eq!(told, NodeEvent::MembershipChanged(expected));
+            let Some(Incoming::Input(told)) = receiver.inputs.recv().await else { unreachable!() };
+            assert_eq!(told, Input::MembershipChanged(expected));
         }
     }
 }

@@ -3,9 +3,9 @@
 use std::io;
 
 use pengine::Cib;
+use pengine_controller::core::{Member, Membership};
 
 use super::MembershipSource;
-use crate::core::{Member, Membership};
 
 /// A membership of this node alone, always with quorum.
 #[derive(Debug)]

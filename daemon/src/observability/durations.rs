@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::core::{AgentCall, CallEnd, CallId, CallResult, MetricFamily};
+use pengine_controller::core::{AgentCall, CallEnd, CallId, CallResult, MetricFamily};
 
 /// The upper bounds of the histogram's buckets, in milliseconds.
 const BOUNDS_MS: [u64; 10] = [50, 100, 250, 1_000, 2_500, 10_000, 30_000, 60_000, 120_000, 600_000];

@@ -22,7 +22,7 @@ use tokio::time::{Instant, sleep};
 use tracing::{debug, warn};
 
 use crate::inbox::Inbox;
-use crate::node::Glances;
+use crate::inspection::Inspections;
 use crate::open_files;
 
 /// The content type that Prometheus expects.
@@ -82,45 +82,28 @@ impl Metrics {
     /// Anybody who can connect may read the metrics, so other machines have to be let in on purpose.
     pub(crate) const DEFAULT_ADDRESS: Ipv4Addr = Ipv4Addr::LOCALHOST;
 
-    /// Starts to listen, only for this machine. Needs a runtime.
-    ///
-    /// # Errors
-    ///
-    /// What the system said.
-    pub async fn bind(port: u16) -> io::Result<Self> {
-        Self::bind_to((Self::DEFAULT_ADDRESS, port).into()).await
-    }
-
-    /// The same at any address.
-    pub(crate) async fn bind_to(address: SocketAddr) -> io::Result<Self> {
+    /// Starts to listen. Needs a runtime.
+    pub(crate) async fn bind(address: SocketAddr) -> io::Result<Self> {
         Ok(Self { listener: TcpListener::bind(address).await? })
     }
 
     /// Where it listens.
-    ///
-    /// # Errors
-    ///
-    /// What the system said.
-    pub fn address(&self) -> io::Result<SocketAddr> {
+    #[cfg(test)]
+    fn address(&self) -> io::Result<SocketAddr> {
         self.listener.local_addr()
     }
 
     /// Answers until it is dropped.
-    pub async fn serve(self, inbox: Inbox) {
-        self.serve_with(inbox, Glances::new().0).await;
-    }
-
-    /// The same with a node that answers health checks.
-    pub(crate) async fn serve_with(self, inbox: Inbox, glances: Glances) {
+    pub(crate) async fn serve(self, inbox: Inbox, inspections: Inspections) {
         let (mut open, most) = (VecDeque::new(), open_files::one_in(FILES_OF_CONNECTION));
         loop {
             match self.listener.accept().await {
                 Ok((stream, _)) => {
                     make_room(&mut open, most).await;
-                    let (inbox, glances, mark) = (inbox.clone(), glances.clone(), Arc::new(()));
+                    let (inbox, inspections, mark) = (inbox.clone(), inspections.clone(), Arc::new(()));
                     let request = Arc::downgrade(&mark);
                     let service = service_fn(move |request| {
-                        let (answer, mark) = (answer(inbox.clone(), glances.clone(), request), mark.clone());
+                        let (answer, mark) = (answer(inbox.clone(), inspections.clone(), request), mark.clone());
                         async move {
                             let _mark = mark;
                             answer.await
@@ -150,7 +133,7 @@ impl Metrics {
 }
 
 /// Any method will do, because HAProxy asks with OPTIONS by default.
-async fn health_check(glances: &Glances, path: &str) -> (StatusCode, String) {
+async fn health_check(inspections: &Inspections, path: &str) -> (StatusCode, String) {
     let (role, resource) = match path.rsplit_once('/') {
         Some(("/active", resource)) => (ServiceRole::Any, resource),
         Some(("/primary", resource)) => (ServiceRole::Primary, resource),
@@ -163,7 +146,7 @@ async fn health_check(glances: &Glances, path: &str) -> (StatusCode, String) {
     let service = Service { resource: resource.to_owned(), role };
     loop {
         let service = service.clone();
-        match glances.read_node(move |node, now| node.serves(&service, now)).await.unwrap_or(Err(Unavailable::Unsure)) {
+        match inspections.read_node(move |node, now| node.serves(&service, now)).await.unwrap_or(Err(Unavailable::Unsure)) {
             Ok(()) => return (StatusCode::OK, "yes\n".to_owned()),
             Err(Unavailable::Unconfirmed) => sleep(RETRY_INTERVAL).await,
             Err(reason) => return (StatusCode::SERVICE_UNAVAILABLE, format!("no: {reason}\n")),
@@ -171,7 +154,7 @@ async fn health_check(glances: &Glances, path: &str) -> (StatusCode, String) {
     }
 }
 
-async fn answer(inbox: Inbox, glances: Glances, request: Request<Incoming>) -> Result<Response<Full<Bytes>>, Infallible> {
+async fn answer(inbox: Inbox, inspections: Inspections, request: Request<Incoming>) -> Result<Response<Full<Bytes>>, Infallible> {
     let (status, text) = match (request.method(), request.uri().path()) {
         (&Method::GET | &Method::HEAD, "/metrics") => match inbox.request(pengine_control::Request::Metrics).await {
             Reply::Metrics { text } => (StatusCode::OK, text),
@@ -179,7 +162,7 @@ async fn answer(inbox: Inbox, glances: Glances, request: Request<Incoming>) -> R
             _ => (StatusCode::INTERNAL_SERVER_ERROR, "no metrics\n".to_owned()),
         },
         (_, "/metrics") => (StatusCode::METHOD_NOT_ALLOWED, "metrics can be read only\n".to_owned()),
-        (_, path) => health_check(&glances, path).await,
+        (_, path) => health_check(&inspections, path).await,
     };
     let mut response = Response::new(Full::from(text));
     *response.status_mut() = status;
@@ -194,7 +177,7 @@ mod tests {
     use tokio::net::TcpStream;
 
     use super::*;
-    use crate::inbox::Input;
+    use crate::inbox::Incoming;
 
     async fn ask(address: SocketAddr, head: &str) -> String {
         let mut stream = TcpStream::connect(address).await.unwrap();
@@ -207,13 +190,13 @@ mod tests {
     #[tokio::test]
     async fn metrics_are_those_of_the_core_and_nothing_else_is_there() {
         let (inbox, mut receiver) = Inbox::new();
-        let metrics = Metrics::bind(0).await.unwrap();
+        let metrics = Metrics::bind(([127, 0, 0, 1], 0).into()).await.unwrap();
         let address = metrics.address().unwrap();
         assert!(address.ip().is_loopback());
-        tokio::spawn(metrics.serve(inbox));
+        tokio::spawn(metrics.serve(inbox, Inspections::new().0));
         tokio::spawn(async move {
-            while let Some(Input::Request(_, answer)) = receiver.inputs.recv().await {
-                answer.send(Reply::Metrics { text: "pengine_transitions_total 3\n".to_owned() }).unwrap();
+            while let Some(Incoming::Call(_, answer)) = receiver.inputs.recv().await {
+                answer.send(Reply::Metrics { text: "pengine_transitions_total 3\n".to_owned() }.into()).unwrap();
             }
         });
         let answer = ask(address, "GET /metrics").await;
@@ -227,12 +210,12 @@ mod tests {
 
     #[tokio::test]
     async fn a_checker_that_closes_its_sending_side_gets_its_answer() {
-        let metrics = Metrics::bind(0).await.unwrap();
+        let metrics = Metrics::bind(([127, 0, 0, 1], 0).into()).await.unwrap();
         let mut stream = TcpStream::connect(metrics.address().unwrap()).await.unwrap();
         stream.write_all(b"GET /active/web HTTP/1.0\r\n\r\n").await.unwrap();
         stream.shutdown().await.unwrap();
-        let (glances, mut asked) = Glances::new();
-        tokio::spawn(metrics.serve_with(Inbox::new().0, glances));
+        let (inspections, mut asked) = Inspections::new();
+        tokio::spawn(metrics.serve(Inbox::new().0, inspections));
         drop(asked.recv().await);
         let mut answer = String::new();
         stream.read_to_string(&mut answer).await.unwrap();
@@ -241,9 +224,9 @@ mod tests {
 
     #[tokio::test]
     async fn idle_connections_make_room_for_new_ones() {
-        let metrics = Metrics::bind(0).await.unwrap();
+        let metrics = Metrics::bind(([127, 0, 0, 1], 0).into()).await.unwrap();
         let address = metrics.address().unwrap();
-        tokio::spawn(metrics.serve(Inbox::new().0));
+        tokio::spawn(metrics.serve(Inbox::new().0, Inspections::new().0));
         let mut idle = Vec::new();
         for _ in 0..open_files::one_in(FILES_OF_CONNECTION) {
             idle.push(TcpStream::connect(address).await.unwrap());

@@ -166,7 +166,7 @@ fn refusal(reply: Reply) -> Refusal {
 mod tests {
     use super::*;
     use crate::disk::Store;
-    use crate::inbox::{InboxReceiver, Input};
+    use crate::inbox::{InboxReceiver, Incoming};
 
     const LAST: &str = "primitive db Dummy\nprimitive web Dummy";
 
@@ -191,8 +191,8 @@ mod tests {
     async fn answer(mut receiver: InboxReceiver, mut live: String) -> String {
         let mut earlier = Some((xml_of(LAST), Version::default()));
         let present = Version { epoch: 1, ..Version::default() };
-        while let Some(Input::Request(request, answer)) = receiver.inputs.recv().await {
-            let reply = match request {
+        while let Some(Incoming::Call(call, answer)) = receiver.inputs.recv().await {
+            let reply = match pengine_controller::protocol::request_of(call.what, false) {
                 Request::Change { change: Change::Cib(CibChange::Replace { base: Some(base), .. }), .. } if base != present => {
                     Reply::Refused(Refusal::Stale { base, present })
                 }
@@ -205,7 +205,7 @@ mod tests {
                     Reply::Cib { xml, version }
                 }
             };
-            answer.send(reply).unwrap();
+            answer.send(reply.into()).unwrap();
         }
         live
     }

@@ -90,17 +90,6 @@ pub(crate) fn watchdog_timeout_s(root: &Path, device: &Path) -> io::Result<Optio
 }
 
 impl Watchdog {
-    /// Starts a watchdog.
-    ///
-    /// # Errors
-    ///
-    /// [`WatchdogError`].
-    pub fn start(device: &Path) -> Result<Self, WatchdogError> {
-        let mut watchdog = Self::find(device)?;
-        watchdog.open()?;
-        Ok(watchdog)
-    }
-
     /// Finds a watchdog, and leaves it as it is.
     pub(crate) fn find(device: &Path) -> Result<Self, WatchdogError> {
         Self::find_known(device, Path::new(KNOWN))

@@ -5,6 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use pengine::agent::SecretValues;
+use pengine_controller::core::{
+    Agent, AgentCall, AgentClass, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, ExitKind, Greeting, ProcessExit,
+    StartState,
+};
+use pengine_node::Input;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::time::{Instant, sleep_until};
 
@@ -13,13 +18,8 @@ use super::message::Element;
 use super::protocol::{self, about, command, name, op};
 use super::stream::MessageStream;
 use super::tools::{Answer, Tools};
-use crate::core::{
-    Agent, AgentCall, AgentClass, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, ExitKind, Greeting, ProcessExit,
-    StartState,
-};
 use crate::executor::tidy;
 use crate::inbox::Inbox;
-use crate::node::NodeEvent;
 
 /// The node repeats monitors itself. But only a recurring operation can be killed, so each run is requested with this interval, and
 /// cancelled after its result (REMOTE-14).
@@ -47,7 +47,7 @@ pub(super) struct Surroundings {
 
 impl Surroundings {
     pub(super) async fn finish(&self, call: CallId, result: CallResult) {
-        self.inbox.send(NodeEvent::CallEnded(call, result)).await;
+        self.inbox.send(Input::CallEnded(call, result)).await;
     }
 
     pub(super) fn tell(&self, event: ChannelEvent) {
@@ -326,7 +326,7 @@ impl Channel {
         if call.parameters.remove(AgentCall::DEFAULT_TIMEOUT).is_some() {
             call.set_timeout(timeout_ms);
             running.deadline = Instant::now() + Duration::from_millis(timeout_ms.into()) + LATE_TIME;
-            self.surroundings.inbox.send(NodeEvent::CallExtended(call.id, timeout_ms)).await;
+            self.surroundings.inbox.send(Input::CallExtended(call.id, timeout_ms)).await;
         }
     }
 

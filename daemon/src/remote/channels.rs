@@ -3,12 +3,12 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use pengine_controller::core::{AgentCall, CallId, ChannelEvent};
 use tokio::sync::{Semaphore, mpsc, watch};
 
 use super::channel::{RemoteCall, Surroundings};
 use super::link::{self, Order};
 use super::tls::KeyFiles;
-use crate::core::{AgentCall, CallId, ChannelEvent};
 use crate::executor::LocalAgents;
 use crate::inbox::Inbox;
 
@@ -33,7 +33,7 @@ pub(crate) struct Channels {
 }
 
 impl Channels {
-    /// Channels that send results as [`CallEnded`](crate::node::NodeEvent::CallEnded). A call on a channel that is closed gets none.
+    /// Channels that send results as [`CallEnded`](pengine_node::Input::CallEnded). A call on a channel that is closed gets none.
     pub(crate) fn new(inbox: Inbox, agents: LocalAgents, key: KeyFiles) -> Self {
         let (events, receiver) = mpsc::unbounded_channel();
         let tools = Arc::new(Semaphore::new(MAX_TOOLS));

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use pengine::agent::NOT_RUNNING;
+use pengine_controller::core::{AgentCall, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Greeting};
 use tokio::net::TcpStream;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, timeout};
@@ -13,7 +14,6 @@ use super::framing::ReadError;
 use super::protocol::{PORT_VARIABLE, USUAL_PORT};
 use super::stream::MessageStream;
 use super::tls::{HandshakeError, Key, KeyError};
-use crate::core::{AgentCall, CallEnd, CallId, CallResult, ChannelEnd, ChannelEvent, Greeting};
 
 /// How long one attempt to connect may take.
 const ATTEMPT_TIME: Duration = Duration::from_secs(10);

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use pengine_controller::core::{Agent, AgentClass, CallEnd, CallResult, execution_status};
+
 use super::message::Element;
-use crate::core::{Agent, AgentClass, CallEnd, CallResult, execution_status};
 
 pub(crate) const USUAL_PORT: u16 = 3121;
 /// The variable with another port, on which remote daemons listen and to which hosts connect.

@@ -3,8 +3,10 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use pengine_control::{AgentAnswer, NodeName, Refusal, Reply, Request};
-use pengine_controller::compat::{AskLine, RequestDetails};
+use pengine_control::{AgentAnswer, NodeName, Refusal, Reply, Response};
+use pengine_controller::core::{self as core, Ask, Author, Call, Checks, Terms};
+use pengine_controller::protocol::RequestLine;
+use pengine_node::wire::{PackedCall, pack_response};
 use pengine_tools::{IpcOrigin, IpcRequest, IpcService};
 use tokio::runtime::Handle;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -13,9 +15,8 @@ use tracing::warn;
 
 use super::message::Element;
 use super::protocol::{self, OWN_SERVICE, ipc, name, with_payload};
-use crate::core::{Ask, Author, Checks, RequestSource};
 use crate::inbox::Inbox;
-use crate::server::{named_user, request_masked};
+use crate::server::{call_masked, named_user};
 
 /// How many requests of one remote node are answered at once.
 const MAX_AT_ONCE: usize = 8;
@@ -126,33 +127,30 @@ impl Caller {
         warn!(node = self.remote, "a tool on {} has failed: {}", self.remote, reason.escape_debug());
     }
 
-    /// Makes a request in the name of the remote node. Of the details it may choose only what is asked, and a user whose
-    /// access control lists limit it further.
-    async fn request(&self, request: Request, given: RequestDetails) -> Reply {
-        let limited = match given.for_user {
+    /// Makes a call in the name of the remote node. That may choose only what is asked, and a user whose access control lists limit
+    /// it further. All else that it claims is dropped.
+    async fn call(&self, given: Call, user: Option<String>) -> Response {
+        let limited = match user {
             Some(user) => match named_user(user).await {
                 Ok(requester) => Some(requester),
-                Err(refusal) => return Reply::Refused(refusal),
+                Err(refusal) => return Reply::Refused(refusal).into(),
             },
             None => None,
         };
-        let details = RequestDetails {
-            remote: Some(self.remote.clone()),
-            needs_no_quorum: true,
-            takes_copy: true,
-            checks: Checks::Validity,
-            takes_details: given.takes_details,
-            extended: given.extended,
-            ask: given.ask,
-            original: given.original,
-            ..RequestDetails::default()
+        let what = match given.what {
+            Ask::Agent(what) => Ask::Agent(what.on(&self.remote)),
+            what => what,
         };
-        let source = RequestSource::new(limited, Author::new(&self.remote, "a tool on a remote node")).with_details(details);
-        let request = match request {
-            Request::Agent(what) => Request::Agent(what.on(&self.remote)),
-            request => request,
-        };
-        match request_masked(&self.inbox, source, request).await {
+        let original = given.terms.original;
+        let terms = Terms { needs_no_quorum: true, takes_copy: true, checks: Checks::Validity, original, ..Terms::default() };
+        let author = Some(Author::new(&self.remote, "a tool on a remote node"));
+        let by = core::Caller { limited, author, remote: Some(self.remote.clone()), ..core::Caller::default() };
+        let Response { reply, details } = call_masked(&self.inbox, Call { what, mode: given.mode, terms, by }).await;
+        Response { reply: self.as_seen_from_there(reply), details }
+    }
+
+    fn as_seen_from_there(&self, reply: Reply) -> Reply {
+        match reply {
             Reply::Agent(AgentAnswer::Nodes { mut nodes, have_quorum }) => {
                 nodes.sort_by(|first, second| first.name.cmp(&second.name));
                 // Tools take the first node for their own.
@@ -168,8 +166,12 @@ impl Caller {
     }
 
     async fn answer_ours(&self, request: &Element) -> Result<Vec<Element>, String> {
-        let reply = match protocol::in_own_payload(request) {
-            Ok((what, details)) => self.request(what, details).await,
+        let reply = match protocol::in_own_payload::<PackedCall>(request) {
+            Ok(packed) => {
+                let (user, wants_details) = (packed.user().map(str::to_owned), packed.wants_details());
+                let response = self.call(packed.unpack(), user).await;
+                if wants_details { pack_response(response).map_err(|error| error.to_string())? } else { response.reply }
+            }
             Err(error) => Reply::Refused(Refusal::Malformed { reason: error.to_string() }),
         };
         Ok(vec![response(request, protocol::own_payload(&reply))])
@@ -182,7 +184,9 @@ impl Caller {
         // Searching a large CIB would hold up the event loop.
         let answer = spawn_blocking(move || {
             let what = IpcRequest::parse(service, &payload, waits, &caller.remote, IpcOrigin::Remote)?;
-            what.answer(&caller.remote, &|request, details| runtime.block_on(caller.request(request, details)))
+            what.answer(&caller.remote, &|RequestLine { request, options, for_user }| {
+                runtime.block_on(caller.call(Call::of_request(request, options), for_user)).reply
+            })
         });
         let answer = answer.await.map_err(|error| error.to_string())??;
         answer.failure.iter().for_each(|reason| self.log_failure(reason));
@@ -191,8 +195,7 @@ impl Caller {
     }
 
     async fn shut_down(self) -> Answer {
-        let (request, details) = AskLine { ask: Ask::RemoteShutdown, dry_run: false }.into_request();
-        let answer = match self.request(request, details).await {
+        let answer = match self.call(Call::of(Ask::RemoteShutdown), None).await.reply {
             // The daemon exits at once after this answer, and leaves its services running.
             Reply::Refused(Refusal::Invalid { .. }) => "shutdown_nack",
             _ => "shutdown_ack",

@@ -5,13 +5,13 @@ use std::net::SocketAddr;
 use std::task::Poll;
 use std::time::Duration;
 
-use pengine_control::{Refusal, Reply, Request};
-use pengine_controller::compat::RequestDetails;
+use pengine_control::{Refusal, Reply, Response};
+use pengine_controller::core::{Call, ProcessExit};
+use pengine_node::wire::{PackedCall, unpack_response};
 use tokio::sync::oneshot;
 use tokio::time::Instant;
 use tracing::info;
 
-use crate::core::ProcessExit;
 use crate::remote::framing::ReadError;
 use crate::remote::message::Element;
 use crate::remote::protocol::{self, OWN_SERVICE, ipc, name, op};
@@ -40,7 +40,7 @@ struct Host {
     watch: Option<Watch>,
     has_session: bool,
     /// The tools that wait for it, by the ids of their requests.
-    waiting: HashMap<u64, oneshot::Sender<Reply>>,
+    waiting: HashMap<u64, oneshot::Sender<Response>>,
 }
 
 /// Finds out whether a host is dead. A machine that loses power closes no channel.
@@ -61,8 +61,8 @@ pub(super) struct Hosts {
     last_number: u64,
 }
 
-fn refusal(reason: &str) -> Reply {
-    Reply::Refused(Refusal::Invalid { reason: reason.to_owned() })
+fn refusal(reason: &str) -> Response {
+    Reply::Refused(Refusal::Invalid { reason: reason.to_owned() }).into()
 }
 
 impl Host {
@@ -197,7 +197,7 @@ impl Hosts {
     }
 
     /// Passes the request of a tool to the current host.
-    pub(super) fn forward(&mut self, request: &Request, details: &RequestDetails, tool: oneshot::Sender<Reply>) {
+    pub(super) fn forward(&mut self, call: &Call, tool: oneshot::Sender<Response>) {
         self.last_number += 1;
         let number = self.last_number;
         let host = match self.current() {
@@ -213,7 +213,7 @@ impl Hosts {
             host.notify(ipc("new", Some(SESSION)).with(name::SERVICE, OWN_SERVICE));
         }
         let message = ipc("request", Some(SESSION)).with(name::IPC_ID, number).with(name::IPC_FLAGS, protocol::WAITS);
-        host.notify(protocol::with_payload(message, protocol::own_payload(&(request, details))));
+        host.notify(protocol::with_payload(message, protocol::own_payload(&PackedCall::for_host(call))));
         host.waiting.insert(number, tool);
     }
 
@@ -226,7 +226,7 @@ impl Hosts {
         if let Some(tool) = message.number(name::IPC_ID).and_then(|number| host.waiting.remove(&number)) {
             let unreadable = |error| refusal(&format!("the cluster's answer is not understood: {error}; update pengine-remoted"));
             // The tool may have been killed.
-            let _ = tool.send(protocol::in_own_payload(message).unwrap_or_else(unreadable));
+            let _ = tool.send(protocol::in_own_payload(message).and_then(unpack_response).unwrap_or_else(unreadable));
         }
     }
 }

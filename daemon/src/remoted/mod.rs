@@ -13,7 +13,9 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{ArgAction, CommandFactory, Parser};
+use listener::Listener;
 use pengine_control::exit_status;
+use service::Service;
 use tracing::info;
 
 use crate::disk::{Lock, LockError};
@@ -24,8 +26,6 @@ use crate::remote::protocol::{PORT_VARIABLE, USUAL_PORT};
 use crate::remote::tls::{Key, KeyError, KeyFiles};
 use crate::server::{Server, ServerError, ServerSettings};
 use crate::usage;
-use listener::Listener;
-use service::Service;
 
 /// Runs resources on a machine or in a container that is no member of corosync, as a cluster of pengined tells it
 ///
@@ -145,8 +145,7 @@ async fn serve(cli: &Cli) -> Result<(), StartError> {
     let server = Server::bind(&ServerSettings { path: cli.socket.clone(), ..ServerSettings::default() })?;
     let settings = ExecutorSettings::prepare(&cli.state_dir, &cli.socket, &cli.agent_root)
         .map_err(io_error("can't offer tools to agents"))?;
-    let executor =
-        Executor::with_reader(ExecutorSettings { debug: cli.verbose > 0, ..settings }, inbox.clone(), running_program());
+    let executor = Executor::new(ExecutorSettings { debug: cli.verbose > 0, ..settings }, inbox.clone(), running_program());
     let executor = executor.map_err(io_error("can't make the directories of agents"))?;
     let notifier = Notifier::from_environment();
     notifier.ready();

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use pengine_controller::core::{Agent, AgentCall, CallEnd, CallId, CallResult};
 use tokio::time::Instant;
 
-use crate::core::{Agent, AgentCall, CallEnd, CallId, CallResult};
 use crate::remote::message::Element;
 use crate::remote::protocol::{self, about, name, op};
 
@@ -253,8 +253,9 @@ impl Operations {
 
 #[cfg(test)]
 mod tests {
+    use pengine_controller::core::AgentClass;
+
     use super::*;
-    use crate::core::AgentClass;
 
     /// The exit status with which a request is answered at once. None if its agent is called.
     fn answer(operations: &mut Operations, number: u64, action: &str) -> Option<i32> {

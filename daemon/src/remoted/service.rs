@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use pengine_node::Input;
 use tokio::time::{Instant, sleep_until};
 use tracing::{info, warn};
 
@@ -9,8 +10,7 @@ use super::hosts::{HostId, Hosts};
 use super::listener::Listener;
 use super::operations::{Effect, Operations};
 use crate::executor::Executor;
-use crate::inbox::{InboxReceiver, Input};
-use crate::node::NodeEvent;
+use crate::inbox::{InboxReceiver, Incoming};
 use crate::observability::{Notifier, Signal, Signals};
 use crate::remote::message::Element;
 use crate::remote::protocol::{self, name, op};
@@ -121,13 +121,13 @@ impl Service {
         }
     }
 
-    fn handle_input(&mut self, input: Input) {
+    fn handle_input(&mut self, input: Incoming) {
         match input {
-            Input::Event(NodeEvent::CallEnded(call, result)) => self.operations.finish(call, &result, Instant::now()),
-            Input::Event(NodeEvent::CallExtended(call, timeout_ms)) => self.operations.note_extension(call, timeout_ms),
-            Input::UserRequest(source, request, tool) => self.hosts.forward(&request, &source.details, tool),
-            // The host reads the meta-data of agents itself, and this daemon makes no requests.
-            Input::Event(_) | Input::Request(..) => {}
+            Incoming::Input(Input::CallEnded(call, result)) => self.operations.finish(call, &result, Instant::now()),
+            Incoming::Input(Input::CallExtended(call, timeout_ms)) => self.operations.note_extension(call, timeout_ms),
+            Incoming::Call(call, tool) => self.hosts.forward(&call, tool),
+            // The host reads the meta-data of agents itself.
+            Incoming::Input(_) => {}
         }
     }
 

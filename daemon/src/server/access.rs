@@ -2,12 +2,12 @@
 
 use std::io;
 
-use pengine_host::users::{self, User, try_groups_of};
+use pengine_controller::core::Requester;
+use pengine_host::users::{self, User, groups_of};
 use rustix::process::geteuid;
 use tokio::net::unix::UCred;
 
 use super::sender::Sender;
-use crate::core::Requester;
 
 /// What a peer may do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -105,8 +105,8 @@ impl Peer {
     /// Looks up all groups of a peer's user. This can be slow if the users are on another machine.
     pub(super) fn look_up(credentials: UCred) -> io::Result<Self> {
         let (user, group) = (credentials.uid(), credentials.gid());
-        let name = User::try_with_id(user)?.map(|user| user.name);
-        let groups = try_groups_of(name.as_deref(), group)?;
+        let name = User::with_id(user)?.map(|user| user.name);
+        let groups = groups_of(name.as_deref(), group)?;
         let names = Requester { user: name.unwrap_or_else(|| user.to_string()), groups: group_names(&groups)? };
         Ok(Self { user, groups, names })
     }
@@ -114,9 +114,9 @@ impl Peer {
 
 /// Looks up a user by name, with all their groups. A user whom the system doesn't know has none. This can be slow, too.
 pub(super) fn look_up_user(name: &str) -> io::Result<Requester> {
-    Ok(match User::try_named(name)? {
+    Ok(match User::named(name)? {
         // The system may know the user by a name in another case.
-        Some(user) => Requester { groups: group_names(&try_groups_of(Some(&user.name), user.group)?)?, user: user.name },
+        Some(user) => Requester { groups: group_names(&groups_of(Some(&user.name), user.group)?)?, user: user.name },
         None => Requester { user: name.to_owned(), groups: Vec::new() },
     })
 }
@@ -128,7 +128,7 @@ pub(super) fn usual_group(read_group: Option<&str>) -> Option<&'static str> {
 
 /// A group must not be left out because of an error: its access control list may deny something.
 fn group_names(groups: &[u32]) -> io::Result<Vec<String>> {
-    groups.iter().filter_map(|&group| users::try_group_name(group).transpose()).collect()
+    groups.iter().filter_map(|&group| users::group_name(group).transpose()).collect()
 }
 
 fn group_id(name: &str) -> Result<u32, NoSuchGroup> {

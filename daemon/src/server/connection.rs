@@ -6,10 +6,10 @@ use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use pengine_control::{
-    AgentAnswer, Directories, Event as ClusterEvent, ExtendedRequest, Happening, Refusal, Reply, ReplyDetails, Request,
-    WithFields,
+    AgentAnswer, Directories, Event as ClusterEvent, Happening, Refusal, Reply, ReplyDetails, Request, Response,
 };
-use pengine_controller::compat::{RequestDetails, line_of_reply, parse_line};
+use pengine_controller::core::{Ask, Call};
+use pengine_controller::protocol::RequestLine;
 use serde::Serialize;
 use tokio::io::AsyncWriteExt;
 use tokio::net::UnixStream;
@@ -20,10 +20,9 @@ use tokio::time::timeout;
 
 use super::access::{Access, Peer, Policy};
 use super::lines::{Line, Lines};
-use super::secrets::{Masking, request_masked};
+use super::secrets::{Masking, call_masked};
 use super::sender::{Sender, unknown_user};
 use super::watchers::Watchers;
-use crate::core::RequestSource;
 use crate::disk::saved_configurations;
 use crate::inbox::Inbox;
 use crate::membership::InputSource;
@@ -86,79 +85,83 @@ impl Connection {
                 _ = self.closing.changed() => return Ok(()),
             };
             let Some(line) = line else { return Ok(()) };
-            let judged = match request(&line, longest) {
-                Ok((request, details, program)) => sender.judge_from(program, request, details).await,
-                Err(refusal) => Err(refusal),
+            let response = match parse(&line, longest) {
+                Ok(line) => self.respond(line, sender, process).await?,
+                Err(refusal) => Reply::Refused(refusal).into(),
             };
-            let reply = match judged {
-                Err(refusal) => Reply::Refused(refusal),
-                Ok((source, Request::Follow)) => match self.request(source, Request::Follow).await {
-                    Reply::Following => return self.send_events(&mut lines, &mut output).await,
-                    refused => refused,
-                },
-                Ok((source, _)) if source.details.extended.as_deref() == Some(&ExtendedRequest::Directories) => {
-                    let mut details = ReplyDetails::default();
-                    details.directories = self.directories.as_deref().cloned().map(Box::new);
-                    send(&mut output, &WithFields { message: &Reply::Agent(AgentAnswer::Done), fields: &details }).await?;
-                    continue;
-                }
-                Ok((source, request)) if source.details.extended.as_deref().is_some_and(asks_for_files) => {
-                    let reply = self.request(source.clone(), request).await;
-                    match self.masked_files(&source, &reply).await? {
-                        Ok(files) => send(&mut output, &WithFields { message: &reply, fields: &files }).await?,
-                        Err(refusal) => send(&mut output, &Reply::Refused(refusal)).await?,
-                    }
-                    continue;
-                }
-                Ok((source, request)) => request_for_process(&self.inbox, process, source, request).await,
-            };
-            send_line(&mut output, line_of_reply(reply)?.into()).await?;
+            if response.reply == Reply::Following {
+                return self.send_events(&mut lines, &mut output).await;
+            }
+            send(&mut output, &response).await?;
         }
     }
 
-    /// The files that a request asks for, without the secrets that its sender may not see.
-    async fn masked_files(&self, source: &RequestSource, reply: &Reply) -> io::Result<Result<ReplyDetails, Refusal>> {
-        let mut files = self.files(source.details.extended.as_deref(), reply).await?;
-        if files.configurations.is_empty() && files.inputs.is_empty() {
-            return Ok(Ok(files));
-        }
-        let masking = Masking::of(&self.inbox, source).await;
-        let masked = move || {
-            if let Some(masking) = masking? {
-                masking.mask_files(&mut files);
-            }
-            Ok(files)
+    async fn respond(&self, line: RequestLine, sender: &Sender, process: Option<i32>) -> io::Result<Response> {
+        let files = WantedFiles::of(&line.request);
+        let wants_directories = line.request == Request::Directories;
+        let call = match sender.judge(line).await {
+            Ok(call) => call,
+            Err(refusal) => return Ok(Reply::Refused(refusal).into()),
         };
-        Ok(spawn_blocking(masked).await?)
+        if wants_directories {
+            let mut response = Response::from(Reply::Agent(AgentAnswer::Done));
+            response.details.directories = self.directories.as_deref().cloned().map(Box::new);
+            return Ok(response);
+        }
+        if call.what == Ask::Follow && call.by.limited.is_none() {
+            // This needs no answer of the node, because nothing is hidden from this peer.
+            return Ok(Reply::Following.into());
+        }
+        match files {
+            Some(wanted) => self.respond_with_files(call, wanted).await,
+            None => Ok(call_for_process(&self.inbox, process, call).await),
+        }
+    }
+
+    /// Adds files to the node's reply, without the secrets that the caller may not see. The node only judges the rights.
+    async fn respond_with_files(&self, call: Call, wanted: WantedFiles) -> io::Result<Response> {
+        let caller = call.by.clone();
+        let reply = call_masked(&self.inbox, call).await.reply;
+        let mut details = self.files(wanted, &reply).await?;
+        if details.configurations.is_empty() && details.inputs.is_empty() {
+            return Ok(Response { reply, details });
+        }
+        match Masking::of(&self.inbox, &caller).await {
+            Ok(None) => {}
+            Ok(Some(masking)) => {
+                let masked = spawn_blocking(move || {
+                    masking.mask_files(&mut details);
+                    details
+                });
+                details = masked.await?;
+            }
+            Err(refusal) => return Ok(Reply::Refused(refusal).into()),
+        }
+        Ok(Response { reply, details })
     }
 
     /// The saved configurations, inputs or evidence, if the cluster has allowed the request for them.
-    async fn files(&self, wanted: Option<&ExtendedRequest>, reply: &Reply) -> io::Result<ReplyDetails> {
+    async fn files(&self, wanted: WantedFiles, reply: &Reply) -> io::Result<ReplyDetails> {
         let mut details = ReplyDetails::default();
         let &Reply::Cib { version, .. } = reply else { return Ok(details) };
-        match (wanted, self.store.clone(), self.other_nodes.clone()) {
-            (Some(ExtendedRequest::Configurations), Some(store), _) => {
-                details.configurations = spawn_blocking(move || saved_configurations(&store, version)).await?;
+        match wanted {
+            WantedFiles::Configurations => {
+                if let Some(store) = self.store.clone() {
+                    details.configurations = spawn_blocking(move || saved_configurations(&store, version)).await?;
+                }
             }
-            (Some(&ExtendedRequest::InputsOfOthers { since, until }), _, Some(others)) => {
-                details.inputs = spawn_blocking(move || others.inputs(since, until)).await?;
+            WantedFiles::InputsOfOthers { since, until } => {
+                if let Some(others) = self.other_nodes.clone() {
+                    details.inputs = spawn_blocking(move || others.inputs(since, until)).await?;
+                }
             }
-            (Some(ExtendedRequest::Evidence), ..) => {
+            WantedFiles::Evidence => {
                 if let Some(evidence) = self.evidence.clone() {
                     details.evidence = spawn_blocking(move || evidence.all()).await??;
                 }
             }
-            _ => {}
         }
         Ok(details)
-    }
-
-    async fn request(&self, source: RequestSource, request: Request) -> Reply {
-        if source.limited.is_none() && request == Request::Follow {
-            // This needs no answer of the node, because nothing is hidden from this peer.
-            return Reply::Following;
-        }
-        request_masked(&self.inbox, source, request).await
     }
 
     /// Sends all events from now on, until the follower disconnects or is too slow.
@@ -194,13 +197,31 @@ impl Connection {
 
 /// Asks the node for a process. If that is an agent's tool, the agent isn't blamed for the wait (EXEC-39). Other requests may wait for
 /// further agents, such as a fencing does, and then the agent has chosen that.
-pub(super) async fn request_for_process(inbox: &Inbox, process: Option<i32>, source: RequestSource, request: Request) -> Reply {
-    let is_our_delay = matches!(request, Request::Agent(_) | Request::Status | Request::Cib { .. });
-    inbox.tool_waits().measure(process.filter(|_| is_our_delay), request_masked(inbox, source, request)).await
+pub(super) async fn call_for_process(inbox: &Inbox, process: Option<i32>, call: Call) -> Response {
+    let is_our_delay =
+        matches!(call.what, Ask::Agent(_) | Ask::Status | Ask::Cib { .. } | Ask::FencingHistory | Ask::AwaitCluster)
+            || matches!(call.what, Ask::FailResource { .. } | Ask::SetMatchingAttributes { .. } | Ask::ReleaseAttributes);
+    inbox.tool_waits().measure(process.filter(|_| is_our_delay), call_masked(inbox, call)).await
 }
 
-fn asks_for_files(request: &ExtendedRequest) -> bool {
-    matches!(request, ExtendedRequest::Configurations | ExtendedRequest::InputsOfOthers { .. } | ExtendedRequest::Evidence)
+/// The files of this machine that a request asks for.
+#[derive(Debug, Clone, Copy)]
+enum WantedFiles {
+    Configurations,
+    InputsOfOthers { since: Option<i64>, until: Option<i64> },
+    Evidence,
+}
+
+impl WantedFiles {
+    fn of(request: &Request) -> Option<Self> {
+        match *request {
+            Request::Configurations => Some(Self::Configurations),
+            Request::InputsOfOthers { since, until } => Some(Self::InputsOfOthers { since, until }),
+            Request::Evidence => Some(Self::Evidence),
+            Request::OnBehalf { ref request, .. } => Self::of(request),
+            _ => None,
+        }
+    }
 }
 
 /// Who is at the other end.
@@ -219,24 +240,17 @@ pub(super) async fn refuse(stream: UnixStream, refusal: Refusal) -> io::Result<(
     send(&mut output, &Reply::Refused(refusal)).await
 }
 
-/// A request, and the name of the program that has sent it.
-type Parsed = (Request, RequestDetails, Option<String>);
-
-/// Parses a request.
-fn request(line: &Line<'_>, longest: usize) -> Result<Parsed, Refusal> {
+fn parse(line: &Line<'_>, longest: usize) -> Result<RequestLine, Refusal> {
     let malformed = |reason: String| Refusal::Malformed { reason };
     match line {
-        Line::Whole(line) => parse_line(line).map_err(|error| malformed(error.to_string())),
+        Line::Whole(line) => RequestLine::parse(line).map_err(|error| malformed(error.to_string())),
         Line::TooLong => Err(malformed(format!("a line may be {longest} bytes long, and this one is longer"))),
     }
 }
 
 /// Sends a line.
 async fn send(output: &mut OwnedWriteHalf, what: &impl Serialize) -> io::Result<()> {
-    send_line(output, serde_json::to_vec(what)?).await
-}
-
-async fn send_line(output: &mut OwnedWriteHalf, mut line: Vec<u8>) -> io::Result<()> {
+    let mut line = serde_json::to_vec(what)?;
     line.push(b'\n');
     timeout(SEND_TIME, output.write_all(&line)).await?
 }

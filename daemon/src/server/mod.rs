@@ -19,27 +19,26 @@ use std::path::{Path, PathBuf, absolute};
 use std::sync::Arc;
 use std::time::Duration;
 
+pub use access::NoSuchGroup;
+use access::Policy;
+use connection::Connection;
+pub(crate) use pacemaker::{Ending, FAREWELL_ARGUMENT, OWN_MARK, PacemakerSockets, SbdLink};
 use pengine_control::Directories;
+use places::Places;
+#[cfg(feature = "remote")]
+pub(crate) use secrets::call_masked;
+#[cfg(feature = "remote")]
+pub(crate) use sender::named_user;
+pub use socket::BindError;
+use socket::Socket;
 use tokio::net::UnixStream;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tokio::task::JoinSet;
+use watchers::Watchers;
 
 use crate::disk::EvidenceStore;
 use crate::inbox::Inbox;
 use crate::membership::InputSource;
-use access::Policy;
-use connection::Connection;
-use places::Places;
-use socket::Socket;
-use watchers::Watchers;
-
-pub use access::NoSuchGroup;
-pub(crate) use pacemaker::{Ending, FAREWELL_ARGUMENT, OWN_MARK, PacemakerSockets, SbdLink};
-#[cfg(feature = "remote")]
-pub(crate) use secrets::request_masked;
-#[cfg(feature = "remote")]
-pub(crate) use sender::named_user;
-pub use socket::BindError;
 
 /// How many connections root and the daemon's own user may have at once. Further ones wait, because they may be those of agents.
 const MAX_PRIVILEGED: usize = 256;
@@ -92,6 +91,16 @@ pub struct Server {
     directories: Option<Arc<Directories>>,
 }
 
+fn policy_of(settings: &ServerSettings) -> Result<Policy, NoSuchGroup> {
+    let read_group = settings.read_group.as_deref();
+    Policy::new(settings.group.as_deref().or_else(|| access::usual_group(read_group)), read_group)
+}
+
+/// Makes sure that the groups of a server exist.
+pub(crate) fn check_groups(settings: &ServerSettings) -> Result<(), NoSuchGroup> {
+    policy_of(settings).map(drop)
+}
+
 impl Server {
     /// Starts to listen. Needs a runtime.
     ///
@@ -99,8 +108,7 @@ impl Server {
     ///
     /// [`ServerError`].
     pub fn bind(settings: &ServerSettings) -> Result<Self, ServerError> {
-        let read_group = settings.read_group.as_deref();
-        let policy = Policy::new(settings.group.as_deref().or_else(|| access::usual_group(read_group)), read_group)?;
+        let policy = policy_of(settings)?;
         let socket = Socket::bind(&settings.path, policy.socket_access())?;
         Ok(Self { socket, policy: Arc::new(policy), store: None, evidence: None, other_nodes: None, directories: None })
     }

@@ -1,8 +1,9 @@
 //! During an upgrade, the programs of the last release and today's meet at the socket, in both directions.
 #![allow(clippy::unwrap_used)]
 
-use pengine_control::{Event, Reply, ReplyDetails, RequestOptions, WithFields};
-use pengine_controller::compat::parse_line;
+use pengine_control::{Event, Response, WithFields};
+use pengine_controller::core::{Ask, Call};
+use pengine_controller::protocol::RequestLine;
 use serde_json::{Value, json};
 
 use crate::recorded;
@@ -10,15 +11,12 @@ use crate::recorded;
 #[test]
 fn each_request_of_73f3cc43_is_read_and_written_alike() {
     for line in recorded::lines("sent-by-73f3cc43/requests.jsonl") {
-        let (request, details, _) = parse_line(line.as_bytes()).unwrap();
-        let message = match (details.ask, details.extended) {
-            (Some(ask), _) => json!(ask),
-            (None, Some(extended)) => json!(extended),
-            (None, None) => json!(request),
-        };
-        let options: RequestOptions = serde_json::from_str(&line).unwrap();
-        let mut kept = json!(WithFields { message: &message, fields: &options });
-        kept["for_user"] = json!(details.for_user);
+        let RequestLine { request, options, for_user } = RequestLine::parse(line.as_bytes()).unwrap();
+        let mut kept = json!(WithFields { message: &request, fields: &options });
+        kept["for_user"] = json!(for_user);
+        if kept["request"] == "ask" {
+            assert!(!matches!(Call::from(request).what, Ask::Unsupported { .. }), "{line}");
+        }
         recorded::assert_kept(&serde_json::from_str(&line).unwrap(), &kept);
     }
 }
@@ -28,9 +26,7 @@ fn each_reply_and_event_of_73f3cc43_is_read_and_written_alike() {
     for line in recorded::lines("sent-by-73f3cc43/answers.jsonl") {
         let sent: Value = serde_json::from_str(&line).unwrap();
         let kept = if sent.get("reply").is_some() {
-            let reply: Reply = serde_json::from_str(&line).unwrap();
-            let details: ReplyDetails = serde_json::from_str(&line).unwrap();
-            json!(WithFields { message: &reply, fields: &details })
+            json!(Response::from_json(&line).unwrap())
         } else {
             json!(serde_json::from_str::<Event>(&line).unwrap())
         };

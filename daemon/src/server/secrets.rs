@@ -12,14 +12,12 @@ use base64::prelude::BASE64_STANDARD;
 use pengine::agent::{HIDDEN_VALUE, SecretNames};
 use pengine::cib::{ElementRef, write_xml};
 use pengine::{Audience, Cib, Settings};
-use pengine_control::{AgentAnswer, AgentRequest, Change, CibChange, InputFile, Refusal, Reply, ReplyDetails, Request};
-use pengine_controller::compat::{RequestDetails, call_of, reply_for};
-use pengine_controller::core::{Address, Ask, Mode, RequestId, base_name, has_digests, may_only_read, section_answer};
+use pengine_control::{AgentAnswer, AgentRequest, Change, CibChange, InputFile, Refusal, Reply, ReplyDetails, Response};
+use pengine_controller::core::{Ask, Call, Caller, Mode, Terms, base_name, has_digests, may_only_read, section_answer};
 use pengine_host::files::{self, GzipPacker};
 use pengine_host::pacemaker::ACTION_LOG_PREFIX;
 use tokio::task::spawn_blocking;
 
-use crate::core::RequestSource;
 use crate::disk::masked_input;
 use crate::inbox::Inbox;
 
@@ -45,43 +43,33 @@ enum Exposure {
     Replacement,
 }
 
-/// Sends a request to the node, and returns the answer without the secrets that its sender may not see.
-pub(crate) async fn request_masked(inbox: &Inbox, mut source: RequestSource, mut request: Request) -> Reply {
-    let Some(exposure) = may_be_masked(&source).then(|| Exposure::of(&source, &request)).flatten() else {
-        return inbox.request_as(source, request).await;
-    };
-    let masking = match Masking::of(inbox, &source).await {
-        Ok(Some(masking)) => masking,
-        Ok(None) => return inbox.request_as(source, request).await,
-        Err(refusal) => return Reply::Refused(refusal),
-    };
-    match exposure {
-        Exposure::Trial => {
-            source.details.masked = Some(masking.names.marked().map(str::to_owned).collect());
-            return inbox.request_as(source, request).await;
-        }
-        Exposure::Replacement => {
-            let unmasked = in_background(move || {
-                masking.unmask(&mut source.details, &mut request);
-                Ok((source, request))
-            });
-            return match unmasked.await {
-                Ok((source, request)) => inbox.request_as(source, request).await,
-                Err(refusal) => Reply::Refused(refusal),
-            };
-        }
-        // The digests in the status section depend on the resources, so a section is cut out of the whole.
-        Exposure::Document { .. } => (request, source.details.ask) = (Request::Cib { section: None }, None),
-        Exposure::Configuration | Exposure::Values { .. } => {}
-    }
-    let reply = inbox.request_as(source, request).await;
-    in_background(move || masking.reply(exposure, reply)).await.unwrap_or_else(Reply::Refused)
+/// Sends a call to the node, and returns the answer without the secrets that its caller may not see.
+pub(crate) async fn call_masked(inbox: &Inbox, call: Call) -> Response {
+    try_call_masked(inbox, call).await.unwrap_or_else(|refusal| Reply::Refused(refusal).into())
 }
 
-fn may_be_masked(source: &RequestSource) -> bool {
-    source.details.is_reader
-        || source.details.remote.is_some()
-        || source.limited.as_ref().is_some_and(|user| !user.is_unlimited())
+async fn try_call_masked(inbox: &Inbox, mut call: Call) -> Result<Response, Refusal> {
+    let Some(exposure) = Exposure::of(&call) else { return Ok(inbox.call(call).await) };
+    let Some(masking) = Masking::of(inbox, &call.by).await? else { return Ok(inbox.call(call).await) };
+    match exposure {
+        Exposure::Trial => {
+            call.by.masked = Some(masking.names.marked().map(str::to_owned).collect());
+            return Ok(inbox.call(call).await);
+        }
+        Exposure::Replacement => {
+            let unmasked = in_background(move || Ok(masking.unmask(call))).await?;
+            return Ok(inbox.call(unmasked).await);
+        }
+        // The digests in the status section depend on the resources, so a section is cut out of the whole.
+        Exposure::Document { .. } => call.what = Ask::Cib { section: None },
+        Exposure::Configuration | Exposure::Values { .. } => {}
+    }
+    let reply = inbox.call(call).await.reply;
+    in_background(move || masking.reply(exposure, reply).map(Response::from)).await
+}
+
+fn may_be_masked(caller: &Caller) -> bool {
+    caller.is_reader || caller.remote.is_some() || caller.limited.as_ref().is_some_and(|user| !user.is_unlimited())
 }
 
 /// Parsing a large CIB would hold up the event loop.
@@ -94,21 +82,20 @@ fn unmaskable(error: impl std::fmt::Display) -> Refusal {
 }
 
 impl Exposure {
-    fn of(source: &RequestSource, request: &Request) -> Option<Self> {
-        let (_, call) = call_of(source.clone(), RequestId(0), request.clone());
+    fn of(call: &Call) -> Option<Self> {
         let is_remote = call.by.remote.is_some();
-        match call.what {
+        match &call.what {
             _ if call.mode != Mode::Do => Some(Self::Trial),
             Ask::Preview(_) | Ask::Outcome { .. } => Some(Self::Trial),
-            Ask::Cib { section } => Some(Self::Document { section }),
+            Ask::Cib { section } => Some(Self::Document { section: section.clone() }),
             Ask::Configurations => Some(Self::Configuration),
             Ask::Change(Change::Cib(CibChange::Replace { .. })) if is_remote => Some(Self::Replacement),
             Ask::Agent(AgentRequest::GetParameter { resource, name, .. }) => {
-                Some(Self::Values { name, resource: Some(resource) })
+                Some(Self::Values { name: name.clone(), resource: Some(resource.clone()) })
             }
             // Agents keep their state in attributes and properties, so remote nodes get these.
             Ask::Agent(AgentRequest::GetAttribute { name, .. } | AgentRequest::GetOption { name, .. }) => {
-                (!is_remote || has_digests(&name)).then_some(Self::Values { name, resource: None })
+                (!is_remote || has_digests(name)).then(|| Self::Values { name: name.clone(), resource: None })
             }
             _ => None,
         }
@@ -117,17 +104,17 @@ impl Exposure {
 
 impl Masking {
     /// None if the sender may see all secrets.
-    pub(super) async fn of(inbox: &Inbox, source: &RequestSource) -> Result<Option<Self>, Refusal> {
-        if !may_be_masked(source) {
+    pub(super) async fn of(inbox: &Inbox, caller: &Caller) -> Result<Option<Self>, Refusal> {
+        if !may_be_masked(caller) {
             return Ok(None);
         }
-        let own = RequestSource::default().with_details(RequestDetails { takes_copy: true, ..RequestDetails::default() });
-        let xml = match inbox.request_as(own, Request::Cib { section: None }).await {
+        let own = Call { terms: Terms { takes_copy: true, ..Terms::default() }, ..Call::of(Ask::Cib { section: None }) };
+        let xml = match inbox.call(own).await.reply {
             Reply::Cib { xml, .. } => xml,
             Reply::Refused(refusal) => return Err(refusal),
             _ => return Err(unmaskable("the CIB is unknown")),
         };
-        let (is_reader, remote, user) = (source.details.is_reader, source.details.remote.clone(), source.limited.clone());
+        let (is_reader, remote, user) = (caller.is_reader, caller.remote.clone(), caller.limited.clone());
         let private = inbox.private_parameters();
         in_background(move || {
             let present = Cib::parse(xml).map_err(unmaskable)?;
@@ -155,7 +142,7 @@ impl Masking {
         Ok(match (exposure, reply) {
             (Exposure::Document { section }, Reply::Cib { xml, .. }) => {
                 let view = self.view(&Cib::parse(xml).map_err(unmaskable)?);
-                reply_for(Address::of(RequestId(0)), section_answer(&view, section.as_deref())?)
+                Response::from(section_answer(&view, section.as_deref())?).reply
             }
             (_, Reply::Cib { xml, version }) => Reply::Cib { xml: self.masked_text(xml)?, version },
             (Exposure::Values { name, resource }, Reply::Agent(AgentAnswer::Values { mut values })) => {
@@ -183,22 +170,23 @@ impl Masking {
 
     /// Puts the secrets back into a replacement, and into what it was made from. Otherwise each mask would count as a change, which a
     /// remote node may not make. The coordinator refuses whatever stays masked.
-    fn unmask(&self, details: &mut RequestDetails, request: &mut Request) {
+    fn unmask(&self, mut call: Call) -> Call {
         let unmasked = |xml: String| {
             let mut cib = Cib::parse(xml).ok()?;
             let root = cib.root().element_id();
             SecretNames::unmask(cib.tree_mut(), root, self.present.root()).ok().map(|()| cib)
         };
-        if let Request::Change { change: Change::Cib(CibChange::Replace { xml, .. }), .. } = request
+        if let Ask::Change(Change::Cib(CibChange::Replace { xml, .. })) = &mut call.what
             && let Some(cib) = unmasked(xml.clone())
         {
             *xml = cib.to_xml();
         }
-        if let Some(original) = &mut details.original
+        if let Some(original) = &mut call.terms.original
             && let Some(cib) = unmasked(format!(r#"<cib validate-with="none">{}</cib>"#, original.configuration))
         {
             original.configuration = cib.root().children().map(write_xml).collect();
         }
+        call
     }
 
     /// Masks the saved configurations and inputs. One that can't be read is left out.

@@ -4,10 +4,10 @@ use std::io;
 
 use pengine::cib::storable::is_unprintable;
 use pengine_control::{Refusal, Request};
-use pengine_controller::compat::RequestDetails;
+use pengine_controller::core::{Author, Call, Requester};
+use pengine_controller::protocol::RequestLine;
 
 use super::access::{Access, look_up_user};
-use crate::core::{Author, RequestSource, Requester};
 
 /// The name of the program in the record of the last change, unless the request names another one.
 const CLIENT: &str = "pengine";
@@ -25,56 +25,48 @@ pub(super) struct Sender {
 }
 
 impl Sender {
-    /// Like [`Self::judge`], for a program that may have given its name, and may have named a user in the details.
-    pub(super) async fn judge_from(
-        &self,
-        program: Option<String>,
-        request: Request,
-        mut details: RequestDetails,
-    ) -> Result<(RequestSource, Request), Refusal> {
-        details.is_reader = self.access < Access::Write || matches!(request, Request::OnBehalf { may_change: false, .. });
-        // The peer's own name needs no look-up, which could hang.
-        let sender = match details.for_user.take().filter(|user| *user != self.user) {
-            Some(user) => {
-                let requester = self.acting_for(user).await?;
-                // The daemon of a remote node passes only the details on to its host.
-                details.for_user = Some(requester.user.clone());
-                Self { access: self.access, user: requester.user.clone(), limited: Some(requester) }
+    /// The call that a line means, with its caller, if the peer may make it. A request on behalf of somebody becomes the one that it contains.
+    pub(super) async fn judge(&self, line: RequestLine) -> Result<Call, Refusal> {
+        let RequestLine { request, mut options, for_user } = line;
+        let mut may_change = self.access == Access::Write;
+        let (request, on_behalf) = match request {
+            Request::OnBehalf { user, client, may_change: is_allowed, request } => {
+                may_change &= is_allowed;
+                (*request, Some((user, client)))
             }
-            None => self.clone(),
+            request => (request, None),
         };
-        let (mut source, request) = sender.judge(request).await?;
-        if let Some((author, program)) = source.author.as_mut().zip(program) {
+        let program = options.program.take();
+        let mut call = Call::of_request(request, options);
+        if call.needs_write() && !may_change {
+            return Err(Refusal::NotAllowed);
+        }
+        // Each name is judged by the rights of the one before it, so naming somebody never adds rights.
+        let (mut acting, mut client) = (self.clone(), CLIENT.to_owned());
+        // The peer's own name needs no look-up, which could hang.
+        if let Some(user) = for_user.filter(|user| *user != self.user) {
+            acting = acting.acting_for(user).await?;
+        }
+        if let Some((user, named_client)) = on_behalf {
+            check_name("client", &named_client)?;
+            (acting, client) = (acting.acting_for(user).await?, named_client);
+        }
+        if let Some(program) = program {
             check_name("program", &program)?;
-            author.client = program;
+            client = program;
         }
-        Ok((source.with_details(details), request))
-    }
-
-    /// Judges a request by what its sender may do. Returns for whom it is made, and what is requested. A request on behalf of
-    /// somebody becomes the one that it contains.
-    async fn judge(&self, request: Request) -> Result<(RequestSource, Request), Refusal> {
-        if request.needs_write() && self.access < Access::Write {
-            return Err(Refusal::NotAllowed);
-        }
-        let Request::OnBehalf { user, client, may_change, request } = request else {
-            return Ok((RequestSource::new(self.limited.clone(), Author::new(&self.user, CLIENT)), request));
-        };
-        if request.needs_write() && !may_change {
-            return Err(Refusal::NotAllowed);
-        }
-        check_name("client", &client)?;
-        let requester = self.acting_for(user).await?;
-        let author = Author::new(&requester.user, &client);
-        Ok((RequestSource::new(Some(requester), author), *request))
+        call.by.author = Some(Author::new(&acting.user, &client));
+        (call.by.limited, call.by.is_reader) = (acting.limited, !may_change);
+        Ok(call)
     }
 
     /// Whose access control lists apply if this peer names a user. Only peers without limits can name somebody else (IPC-6).
-    async fn acting_for(&self, user: String) -> Result<Requester, Refusal> {
-        match &self.limited {
-            Some(own) if !own.is_unlimited() => check_name("user", &user).map(|()| own.clone()),
-            _ => named_user(user).await,
-        }
+    async fn acting_for(&self, user: String) -> Result<Self, Refusal> {
+        let requester = match &self.limited {
+            Some(own) if !own.is_unlimited() => check_name("user", &user).map(|()| own.clone())?,
+            _ => named_user(user).await?,
+        };
+        Ok(Self { access: self.access, user: requester.user.clone(), limited: Some(requester) })
     }
 }
 
@@ -103,6 +95,7 @@ fn check_name(what: &str, name: &str) -> Result<(), Refusal> {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use pengine_control::{Change, NodeChange};
+    use pengine_controller::core::Ask;
 
     use super::*;
 
@@ -124,13 +117,13 @@ mod tests {
     #[tokio::test]
     async fn a_peer_without_limits_speaks_for_others() {
         let root = sender(Access::Write, false);
-        let (source, request) = root.judge(for_user("no-such-user", true, standby())).await.unwrap();
-        assert_eq!((source.author, request), (Some(Author::new("no-such-user", "console")), standby()));
+        let Call { by: source, what, .. } = root.judge(for_user("no-such-user", true, standby()).into()).await.unwrap();
+        assert_eq!((source.author, what), (Some(Author::new("no-such-user", "console")), Call::from(standby()).what));
         assert_eq!(source.limited, Some(Requester { user: "no-such-user".to_owned(), groups: Vec::new() }));
-        let (source, _) = root.judge(for_user("root", false, Request::Status)).await.unwrap();
+        let source = root.judge(for_user("root", false, Request::Status).into()).await.unwrap().by;
         assert!(source.limited.is_some_and(|root| root.user == "root" && root.groups.contains(&"root".to_owned())));
-        assert_eq!(root.judge(for_user("ann", false, standby())).await, Err(Refusal::NotAllowed));
-        let (source, _) = root.judge(standby()).await.unwrap();
+        assert_eq!(root.judge(for_user("ann", false, standby()).into()).await, Err(Refusal::NotAllowed));
+        let source = root.judge(standby().into()).await.unwrap().by;
         assert_eq!((source.limited, source.author), (None, Some(Author::new("eve", "pengine"))));
     }
 
@@ -138,14 +131,14 @@ mod tests {
     async fn other_peers_keep_their_own_user_and_rights() {
         for user in ["root", "hacluster", "ann"] {
             let eve = sender(Access::Write, true);
-            let (source, _) = eve.judge(for_user(user, true, standby())).await.unwrap();
+            let source = eve.judge(for_user(user, true, standby()).into()).await.unwrap().by;
             assert_eq!((&source.limited, source.author), (&eve.limited, Some(Author::new("eve", "console"))));
-            assert_eq!(eve.judge(for_user(user, false, standby())).await, Err(Refusal::NotAllowed));
+            assert_eq!(eve.judge(for_user(user, false, standby()).into()).await, Err(Refusal::NotAllowed));
             let reader = sender(Access::Read, true);
-            assert_eq!(reader.judge(for_user(user, true, standby())).await, Err(Refusal::NotAllowed));
+            assert_eq!(reader.judge(for_user(user, true, standby()).into()).await, Err(Refusal::NotAllowed));
             let nested = for_user(user, true, for_user(user, true, standby()));
-            assert_eq!(reader.judge(nested).await, Err(Refusal::NotAllowed));
-            assert!(reader.judge(for_user(user, false, Request::Follow)).await.is_ok());
+            assert!(matches!(reader.judge(nested.into()).await.unwrap().what, Ask::Unsupported { .. }));
+            assert!(reader.judge(for_user(user, false, Request::Follow).into()).await.is_ok());
         }
     }
 
@@ -153,11 +146,8 @@ mod tests {
     #[tokio::test]
     async fn a_named_user_never_adds_rights() {
         let judged = async |sender: &Sender, user: &str, request| {
-            let details = RequestDetails { for_user: Some(user.to_owned()), ..RequestDetails::default() };
-            let (source, _) = sender.judge_from(None, request, details).await?;
-            let limited = source.limited.map(|requester| requester.user);
-            assert_eq!(source.details.for_user, limited);
-            Ok::<_, Refusal>(limited)
+            let call = sender.judge(RequestLine { for_user: Some(user.to_owned()), ..RequestLine::from(request) }).await?;
+            Ok::<_, Refusal>(call.by.limited.map(|requester| requester.user))
         };
         let hacluster = Requester { user: "hacluster".to_owned(), groups: Vec::new() };
         let hacluster = Sender { access: Access::Write, user: hacluster.user.clone(), limited: Some(hacluster) };
@@ -175,7 +165,7 @@ mod tests {
         let long = "long".repeat(100);
         for name in ["", "a\nb", "\0", "\u{ffff}", &long] {
             for sender in [sender(Access::Write, true), sender(Access::Write, false)] {
-                let refused = sender.judge(for_user(name, true, Request::Status)).await;
+                let refused = sender.judge(for_user(name, true, Request::Status).into()).await;
                 assert!(matches!(refused, Err(Refusal::Invalid { .. })), "{name:?}");
             }
         }

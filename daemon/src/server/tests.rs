@@ -17,7 +17,7 @@ use tokio::task::JoinHandle;
 use super::access::Access;
 use super::sender::Sender;
 use super::*;
-use crate::inbox::{InboxReceiver, Input};
+use crate::inbox::{InboxReceiver, Incoming};
 
 const CIB: &str = r#"<cib validate-with="none"><configuration><resources><primitive id="p" class="lsb" type="p">
     <instance_attributes id="a"><nvpair id="w" name="password" value="hunter2"/></instance_attributes>
@@ -60,21 +60,23 @@ impl Running {
 /// Answers all requests.
 async fn be_core(mut receiver: InboxReceiver) {
     while let Some(input) = receiver.inputs.recv().await {
-        let (Input::Request(request, answer) | Input::UserRequest(_, request, answer)) = input else { continue };
-        // The one who asked may be gone.
-        let _ = answer.send(match request {
+        let Incoming::Call(call, answer) = input else { continue };
+        let is_dry_run = call.mode != pengine_controller::core::Mode::Do;
+        let reply = match pengine_controller::protocol::request_of(call.what, is_dry_run) {
             Request::Status => {
                 Reply::Status(Box::new(ClusterStatus { local_node: "alice".to_owned(), ..ClusterStatus::default() }))
             }
             Request::Follow => Reply::Following,
             Request::Cib { section: Some(xml) } => Reply::Cib { xml, version: Version::default() },
-            Request::Cib { section: None } | Request::Preview { .. } => {
+            Request::Cib { section: None } | Request::Configurations => {
                 Reply::Cib { xml: CIB.to_owned(), version: Version::default() }
             }
             Request::Change { dry_run: true, .. } => Reply::Plan { text: "nothing".to_owned() },
             Request::Change { .. } => Reply::Changed { version: Version::default() },
             _ => Reply::Agent(AgentAnswer::Done),
-        });
+        };
+        // The one who asked may be gone.
+        let _ = answer.send(reply.into());
     }
 }
 

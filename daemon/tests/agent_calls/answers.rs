@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 
-use pengined::tools::{Environment, ToolOutput, answer};
+use pengine_tools::{Environment, ToolOutput, answer};
 
 use super::stand_in::StandIn;
 

@@ -9,8 +9,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use pengine_testing::needs;
-use pengined::tools::{Environment, answer, names};
-
+use pengine_tools::{Environment, answer, names};
 use script::{Word, calls, variables};
 
 /// Where to find agents, their shared files, and the handlers of DRBD. Other providers are left out: nobody has read their scripts.

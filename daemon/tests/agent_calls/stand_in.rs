@@ -6,8 +6,8 @@ use std::path::PathBuf;
 use std::thread;
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, Change, CibChange, ClusterStatus, Event, ExtendedRequest, Happening, NodeChange, NodeName,
-    NodeStatus, NodeValue, Refusal, Reply, Request, TransitionState, TransitionStatus, Version,
+    AgentAnswer, AgentRequest, Change, CibChange, ClusterStatus, Event, Happening, NodeChange, NodeName, NodeStatus, NodeValue,
+    Refusal, Reply, Request, TransitionState, TransitionStatus, Version,
 };
 
 pub const CIB: &str = r#"<cib validate-with="pacemaker-4.0" crm_feature_set="3.20.5" admin_epoch="0" epoch="7" num_updates="3" have-quorum="1" dc-uuid="1">
@@ -65,8 +65,7 @@ impl StandIn {
 fn serve(stream: &UnixStream) {
     for line in BufReader::new(stream).lines() {
         let Ok(line) = line else { return };
-        let extended = || serde_json::from_str::<ExtendedRequest>(&line).unwrap().with_same_rights();
-        let reply = reply(serde_json::from_str(&line).unwrap_or_else(|_| extended()));
+        let reply = reply(serde_json::from_str(&line).unwrap());
         writeln!(&*stream, "{}", serde_json::to_string(&reply).unwrap()).unwrap();
         if reply == Reply::Following {
             let what = Happening::Succeeded { key: "reboot of bob".to_owned(), node: "alice".to_owned(), took_ms: 1 };
@@ -90,7 +89,17 @@ fn reply(request: Request) -> Reply {
         Request::Change { change: Change::Node { node, change: NodeChange::Fence }, .. } if node != "bob" => {
             Reply::Refused(Refusal::Unknown { what: "node".to_owned(), id: node, known: "alice, bob".to_owned() })
         }
-        Request::Change { .. } => Reply::Changed { version: Version::default() },
+        Request::Fence { node, .. } => {
+            reply(Request::Change { change: Change::Node { node, change: NodeChange::Fence }, dry_run: false })
+        }
+        Request::AwaitCluster => reply(Request::Agent(AgentRequest::Nodes)),
+        Request::Change { .. } | Request::Refresh { .. } | Request::RestartOn { .. } => {
+            Reply::Changed { version: Version::default() }
+        }
+        Request::FailResource { .. } | Request::SetMatchingAttributes { .. } | Request::ReleaseAttributes => {
+            Reply::Agent(AgentAnswer::Done)
+        }
+        Request::Directories => reply(Request::Status),
         Request::Agent(request) => Reply::Agent(agent_answer(&request)),
         Request::Status => Reply::Status(Box::new(status())),
         Request::Health => Reply::Health(Box::default()),

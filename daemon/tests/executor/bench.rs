@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use pengine_controller::core::{Agent, AgentCall, AgentClass, AgentMetadata, CallEnd, CallId, CallResult};
+use pengine_node::Input;
 use pengine_testing::kill;
 use pengine_testing::namespace::Namespace;
-use pengined::core::{Agent, AgentCall, AgentClass, AgentMetadata, CallEnd, CallId, CallResult};
 use pengined::executor::{Executor, ExecutorSettings, write_own_agents};
-use pengined::inbox::{Inbox, InboxReceiver, Input};
-use pengined::node::NodeEvent;
+use pengined::inbox::{Inbox, InboxReceiver, Incoming};
 use tempfile::TempDir;
 use tokio::time::{sleep, timeout};
 
@@ -61,7 +61,7 @@ impl Bench {
         settings.grace = Duration::from_secs(2);
         change(&mut settings);
         let (inbox, outlet) = Inbox::new();
-        let executor = Executor::with_reader(settings, inbox, Some(crate::support::PROGRAM.into())).unwrap();
+        let executor = Executor::new(settings, inbox, Some(crate::support::PROGRAM.into())).unwrap();
         Self { directory, executor, outlet, results: Vec::new(), known: Vec::new(), extensions: Vec::new(), calls: 0 }
     }
 
@@ -120,9 +120,9 @@ impl Bench {
                 return self.results.remove(found).1;
             }
             match timeout(PATIENCE, self.outlet.inputs.recv()).await.expect("a call ends").expect("the executor lives") {
-                Input::Event(NodeEvent::CallEnded(id, result)) => self.results.push((id, result)),
-                Input::Event(NodeEvent::MetadataRead(agent, facts)) => self.known.push((agent, facts)),
-                Input::Event(NodeEvent::CallExtended(_, timeout_ms)) => self.extensions.push(timeout_ms),
+                Incoming::Input(Input::CallEnded(id, result)) => self.results.push((id, result)),
+                Incoming::Input(Input::MetadataRead(agent, facts)) => self.known.push((agent, facts)),
+                Incoming::Input(Input::CallExtended(_, timeout_ms)) => self.extensions.push(timeout_ms),
                 input => panic!("an executor doesn't tell of {input:?}"),
             }
         }

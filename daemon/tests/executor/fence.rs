@@ -3,8 +3,8 @@
 use std::fs;
 use std::time::Duration;
 
+use pengine_controller::core::{AgentCall, CallEnd};
 use pengine_testing::needs;
-use pengined::core::{AgentCall, CallEnd};
 
 use super::bench::{Bench, Resource, eventually};
 

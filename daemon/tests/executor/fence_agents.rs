@@ -2,15 +2,14 @@
 //! Pacemaker's guide to fence devices says which options the meta-data require.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::Mutex;
-use std::thread;
+use std::{fs, thread};
 
+use pengine_controller::core::{AgentCall, CallEnd};
 use pengine_testing::needs;
-use pengined::core::{AgentCall, CallEnd};
 use roxmltree::{Document, Node, ParsingOptions};
 
 use super::bench::{Bench, Resource};

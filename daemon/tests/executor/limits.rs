@@ -4,8 +4,8 @@ use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::time::Duration;
 
+use pengine_controller::core::{CallEnd, CallResult};
 use pengine_testing::kill;
-use pengined::core::{CallEnd, CallResult};
 
 use super::bench::{Bench, Resource, eventually, lives};
 
@@ -211,7 +211,7 @@ async fn the_advice_of_an_agent_replaces_only_a_shorter_default_timeout() {
     );
     bench.script("ocf/resource.d/test/Slow", &agent);
     let configured = Resource::new("db", "ocf:test:Slow").with("CRM_meta_timeout", "120000");
-    let default = configured.clone().with(pengined::core::AgentCall::DEFAULT_TIMEOUT, "true");
+    let default = configured.clone().with(pengine_controller::core::AgentCall::DEFAULT_TIMEOUT, "true");
     for (resource, action, told) in [(&default, "stop", "300000"), (&default, "start", "120000"), (&configured, "stop", "120000")]
     {
         assert_eq!(bench.expect(resource, action, 0).await.output.trim(), told, "{action} of {resource:?}");

@@ -2,8 +2,8 @@
 
 use std::fs;
 
+use pengine_controller::core::{CallEnd, CallResult};
 use pengine_testing::kill;
-use pengined::core::{CallEnd, CallResult};
 
 use super::bench::{Bench, Resource, eventually, lives};
 

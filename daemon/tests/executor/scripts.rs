@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use pengined::core::CallEnd;
+use pengine_controller::core::CallEnd;
 
 use super::bench::{Bench, Resource};
 

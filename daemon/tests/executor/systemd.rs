@@ -8,8 +8,8 @@ use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use pengine_controller::core::CallEnd;
 use pengine_testing::needs;
-use pengined::core::CallEnd;
 use tempfile::TempDir;
 use zbus::object_server::SignalEmitter;
 use zbus::zvariant::{ObjectPath, OwnedObjectPath};

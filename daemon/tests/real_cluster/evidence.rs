@@ -1,6 +1,6 @@
 //! A service fails on one machine. All machines can tell why, even after that machine has lost its power.
 
-use pengine_control::{Change, CibChange, Client, Evidence, ExtendedRequest, Reply, Request, RequestOptions};
+use pengine_control::{Change, CibChange, Client, Evidence, Reply, Request, RequestOptions};
 
 use super::site::Site;
 use crate::support::{pengine, wait_for};
@@ -22,7 +22,7 @@ const RESOURCE: &str = r#"<patch>
 fn evidence_on(site: &Site, id: u32) -> Evidence {
     wait_for("evidence", || {
         let mut client = Client::connect(&site.machines()[&id].socket()).ok()?;
-        let (_, details) = client.ask_with(&ExtendedRequest::Evidence, &RequestOptions::default()).ok()?;
+        let (_, details) = client.ask_with(&Request::Evidence, &RequestOptions::default()).ok()?;
         details.evidence.into_iter().find(|evidence| evidence.resource == "shop")
     })
 }

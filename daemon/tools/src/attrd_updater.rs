@@ -2,7 +2,7 @@
 
 use clap::Parser;
 use pengine::record::REPORTED_CAPACITY;
-use pengine_control::{AgentRequest, Dampening, ExtendedRequest, Lifetime};
+use pengine_control::{AgentRequest, Dampening, Lifetime, Request};
 use pengine_host::duration::parse_duration_ms;
 
 use super::attribute_update::{WaitArgs, set_matching};
@@ -82,7 +82,7 @@ impl Tool for AttrdUpdater {
 
     fn run(self, session: &mut Session<'_>) -> Result<String, ToolError> {
         if self.refresh {
-            session.extended(&ExtendedRequest::ReleaseAttributes)?;
+            session.perform(&Request::ReleaseAttributes)?;
             return self.wait.wait(session);
         }
         let dampening = self.delay.map(|delay_ms| Dampening { delay_ms, anew: self.update_both.is_some() });

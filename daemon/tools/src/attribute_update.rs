@@ -1,7 +1,7 @@
 //! What `attrd_updater` and `crm_attribute` have in common when they change attributes.
 
 use clap::{Args, ValueEnum};
-use pengine_control::{ExtendedRequest, Lifetime};
+use pengine_control::{Lifetime, Request};
 
 use super::session::{Session, ToolError};
 
@@ -27,8 +27,7 @@ impl WaitArgs {
     /// Waits after an update. The node's own daemon has the value as soon as it has answered.
     pub(super) fn wait(&self, session: &mut Session<'_>) -> Result<String, ToolError> {
         if self.wait == Some(Until::Cluster) {
-            // A daemon that doesn't know the request has answered the update only after the cluster had made it.
-            session.try_extended(&ExtendedRequest::AwaitCluster)?;
+            session.perform(&Request::AwaitCluster)?;
         }
         Ok(String::new())
     }
@@ -43,5 +42,5 @@ pub(super) fn set_matching(
     lifetime: Lifetime,
 ) -> Result<(), ToolError> {
     let node = session.named_node(node);
-    session.extended(&ExtendedRequest::SetMatchingAttributes { pattern, value, node, lifetime })
+    session.perform(&Request::SetMatchingAttributes { pattern, value, node, lifetime })
 }

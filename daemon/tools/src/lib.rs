@@ -3,6 +3,8 @@
 //! The program is each of the tools when it is called by the tool's name. `install` creates a folder of links to it. That
 //! folder comes first in the `PATH` of agents, and is their `HA_SBIN_DIR`, since many agents call `$HA_SBIN_DIR/crm_attribute`
 //! and the like. A tool refuses each option that it doesn't have.
+//!
+//! This crate is internal, and its API may change in any release.
 #![forbid(unsafe_code)]
 
 mod attrd_updater;
@@ -44,23 +46,16 @@ use std::process::ExitCode;
 
 use clap::error::{ContextKind, ErrorKind};
 use clap::{ArgAction, Args, Parser};
+pub use document::piping_pcs;
+pub use install::install;
+pub use ipc::{
+    CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, answer_for_sbd, launcher_answer,
+    reminder_for_sbd,
+};
 use pengine_control::exit_status;
 use pengine_host::files::NewFile;
-
-pub use install::install;
-#[doc(hidden)]
 pub use restart::{CALL_VARIABLE, is_part_of_operation};
-pub use session::Environment;
-#[doc(hidden)]
-pub use {
-    document::piping_pcs,
-    ipc::{
-        CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, answer_for_sbd, launcher_answer,
-        reminder_for_sbd,
-    },
-    session::{Relay, SavedConfigurations},
-};
-
+pub use session::{Environment, Relay, SavedConfigurations};
 use session::{Session, ToolError};
 
 /// A tool: its command line, and what it does.
@@ -161,7 +156,6 @@ const TOOLS: &[(&str, Runner)] = &[
 const DLM_HELPER: &str = "dlm_stonith";
 
 /// A document of the daemon as `cibadmin` prints it. None if it is no CIB.
-#[doc(hidden)]
 #[must_use]
 pub fn for_clients(xml: String) -> Option<String> {
     document::for_clients(xml).ok()

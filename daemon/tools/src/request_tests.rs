@@ -6,7 +6,7 @@ use std::os::unix::net::{UnixListener, UnixStream};
 use std::thread;
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, ClusterStatus, NodeName, NodeStatus, Refusal, Reply, Request, TransitionState, Version,
+    AgentAnswer, AgentRequest, ClusterStatus, NodeName, NodeStatus, Reply, Request, TransitionState, Version,
 };
 use serde_json::{Value, json};
 
@@ -22,8 +22,6 @@ const CIB: &str = r#"<cib validate-with="pacemaker-4.0"><configuration><crm_conf
 /// A daemon of the node `alice`, which is the coordinator.
 #[derive(Clone, Copy, Default)]
 struct Daemon {
-    /// It knows no extended requests.
-    is_old: bool,
     transition: TransitionState,
 }
 
@@ -39,7 +37,6 @@ impl Daemon {
                 request if request.needs_write() => AgentAnswer::Done,
                 _ => AgentAnswer::Values { values: Vec::new() },
             }),
-            Err(error) if self.is_old => Reply::Refused(Refusal::Malformed { reason: error.to_string() }),
             _ => Reply::Changed { version: Version::default() },
         }
     }
@@ -148,7 +145,6 @@ fn an_update_waits_as_long_as_was_asked_for() {
         }
         let line = format!("{tool} --wait=cluster");
         assert_eq!(kinds(&requests(&line)), ["agent", "await-cluster"]);
-        assert_eq!(Daemon { is_old: true, ..Daemon::default() }.run(&line).0.status, 0);
         assert_eq!(Daemon::default().run(&format!("{tool} --wait=long")).0.status, 64);
     }
 }
@@ -180,8 +176,6 @@ fn patterns_and_refreshes_go_to_the_daemon() {
     {
         assert_eq!(Daemon::default().run(line).0.status, 64, "{line}");
     }
-    let (output, _) = Daemon { is_old: true, ..Daemon::default() }.run("attrd_updater --refresh");
-    assert!(output.status == 1 && output.err.contains("update"), "{output:?}");
 }
 
 /// EXEC-12: a cleanup and a refresh are different requests.
@@ -192,9 +186,6 @@ fn a_refresh_is_more_than_a_cleanup() {
     assert_eq!(requests("crm_resource --refresh -r db -N bob"), [json!({"request": "refresh", "resource": "db", "node": "bob"})]);
     let all = requests("crm_resource --refresh");
     assert_eq!(all[1..].iter().map(|request| &request["resource"]).collect::<Vec<_>>(), ["db", "site"]);
-    // The cleanup of an older daemon drops all histories.
-    let (output, requests) = Daemon { is_old: true, ..Daemon::default() }.run("crm_resource --refresh -r db");
-    assert_eq!((output.status, requests.last()), (0, cleanup.last()));
 }
 
 /// EXEC-13: `crm_resource --fail` asks the daemon to record a failure.

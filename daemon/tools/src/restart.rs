@@ -14,7 +14,6 @@ const WAIT: Duration = Duration::from_secs(10);
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// Whether this process belongs to an agent that is still running. Services inherit the variable, too.
-#[doc(hidden)]
 #[must_use]
 pub fn is_part_of_operation() -> bool {
     std::env::var_os(CALL_VARIABLE).is_some_and(|record| Path::new(&record).exists())

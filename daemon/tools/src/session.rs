@@ -7,11 +7,11 @@ use std::thread::sleep;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, ExtendedRequest, Lifetime, NodeName, NodeValue,
-    Original, Refusal, Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, SavedConfiguration, StepKind,
-    TransitionState, Version, exit_status,
+    AgentAnswer, AgentRequest, Change, Client, ClientError, DEFAULT_SOCKET, Lifetime, NodeName, NodeValue, Original, Refusal,
+    Reply, ReplyDetails, Request, RequestOptions, SOCKET_VARIABLE, SavedConfiguration, StepKind, TransitionState, Version,
+    exit_status,
 };
-use pengine_controller::compat::RequestDetails;
+use pengine_controller::protocol::RequestLine;
 use pengine_controller::rejection::Rejection;
 
 use crate::restart::Repetition;
@@ -139,7 +139,7 @@ impl From<ClientError> for ToolError {
 }
 
 /// Hands a request to a daemon in the same process.
-pub type Relay<'r> = &'r dyn Fn(Request, RequestDetails) -> Reply;
+pub type Relay<'r> = &'r dyn Fn(RequestLine) -> Reply;
 
 /// Reads the configurations that the node has saved, up to a version.
 pub type SavedConfigurations<'s> = &'s dyn Fn(Version) -> Vec<SavedConfiguration>;
@@ -240,15 +240,11 @@ impl<'e> Session<'e> {
             return Ok(self.ask_file(path, request)?.map(|reply| (reply, ReplyDetails::default())).map_err(ClientError::Refused));
         }
         if let Some(relay) = self.relay {
-            return Ok(
-                match relay(
-                    request.clone(),
-                    RequestDetails { for_user: self.user.clone(), ..RequestDetails::of(request, &self.options) },
-                ) {
-                    Reply::Refused(refusal) => Err(ClientError::Refused(refusal)),
-                    reply => Ok((reply, ReplyDetails::default())),
-                },
-            );
+            let line = RequestLine { request: request.clone(), options: self.options.clone(), for_user: self.user.clone() };
+            return Ok(match relay(line) {
+                Reply::Refused(refusal) => Err(ClientError::Refused(refusal)),
+                reply => Ok((reply, ReplyDetails::default())),
+            });
         }
         self.exchange(request, self.options.clone())
     }
@@ -321,39 +317,22 @@ impl<'e> Session<'e> {
         Ok(self.exchange(request, RequestOptions::default())?.map(|(reply, _)| reply))
     }
 
-    /// Sends an extended request. Returns false if the daemon is too old to know it.
-    pub(super) fn try_extended(&mut self, request: &ExtendedRequest) -> Result<bool, ToolError> {
-        if let Some(relay) = self.relay {
-            let details = RequestDetails {
-                extended: Some(Box::new(request.clone())),
-                for_user: self.user.clone(),
-                ..RequestDetails::default()
-            };
-            return match relay(request.with_same_rights(), details) {
-                Reply::Refused(refusal) => Err(refusal.into()),
-                _ => Ok(true),
-            };
-        }
-        match self.client()?.ask_extended(request) {
-            Ok(_) => Ok(true),
-            Err(ClientError::Refused(Refusal::Malformed { reason })) if reason.starts_with("unknown variant") => Ok(false),
-            Err(error) => Err(error.into()),
+    /// Sends a request that only a cluster can answer, and whose reply says nothing. It is never repeated.
+    pub(super) fn perform(&mut self, request: &Request) -> Result<(), ToolError> {
+        let Some(relay) = self.relay else { return Ok(self.client()?.ask(request).map(drop)?) };
+        match relay(RequestLine { for_user: self.user.clone(), ..request.clone().into() }) {
+            Reply::Refused(refusal) => Err(refusal.into()),
+            _ => Ok(()),
         }
     }
 
     /// The configurations that the node has saved, up to the present one. This fails for a user who may read only a part of the CIB.
     pub(super) fn saved_configurations(&mut self, present: Version) -> Result<Vec<SavedConfiguration>, ToolError> {
-        let request = ExtendedRequest::Configurations;
+        let request = Request::Configurations;
         if let Some((_, saved)) = self.relayed_pcs {
-            return self.extended(&request).map(|()| saved(present));
+            return self.perform(&request).map(|()| saved(present));
         }
         Ok(self.client()?.ask_with(&request, &RequestOptions::default())?.1.configurations)
-    }
-
-    /// Sends an extended request that nothing can replace.
-    pub(super) fn extended(&mut self, request: &ExtendedRequest) -> Result<(), ToolError> {
-        let too_old = || ToolError::failed("the running daemon is too old for this command; update pengined, and restart it");
-        self.try_extended(request)?.then_some(()).ok_or_else(too_old)
     }
 
     /// Makes a change. The caller handles a refusal.

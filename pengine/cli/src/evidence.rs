@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use pengine::report::passage::{Item, Passage, PassageKind};
-use pengine_control::{Client, ClientError, Evidence, ExtendedRequest, RequestOptions, exit_status};
+use pengine_control::{Client, ClientError, Evidence, Request, RequestOptions, exit_status};
 use serde::Serialize;
 
 use super::output::print_warning;
@@ -19,11 +19,11 @@ pub(crate) struct WithEvidence<'e, T> {
     pub evidence: Vec<&'e Evidence>,
 }
 
-/// All evidence, the oldest first. There is none under Pacemaker, from an older daemon, and for a user who may not read all.
+/// All evidence, the oldest first. There is none under Pacemaker, or for a user who may not read all.
 pub(crate) fn of_cluster(socket: &SocketArg) -> Vec<Evidence> {
     let reply = Client::connect(&socket.path()).and_then(|mut client| {
         client.set_patience(Some(REPLY_TIMEOUT))?;
-        client.ask_with(&ExtendedRequest::Evidence, &RequestOptions::default())
+        client.ask_with(&Request::Evidence, &RequestOptions::default())
     });
     match reply {
         Ok((_, details)) => return details.evidence,

@@ -1,4 +1,6 @@
 //! The command-line program. All input and output is here: arguments, files, the clock and the standard streams.
+//!
+//! This crate is internal, and its API may change in any release.
 
 mod agent;
 mod answer;
@@ -44,8 +46,6 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use pengine::crm_language::pasted;
 use pengine_host::monitor::CrmMon;
-
-#[doc(hidden)]
 pub use simulate::crm_simulate;
 
 /// The name of the command that takes the options of `crm_simulate`.
@@ -70,19 +70,13 @@ struct CommandError {
     message: String,
     /// Somebody else has changed the configuration meanwhile, so the command may be repeated.
     is_stale: bool,
-    /// The daemon, or another node, doesn't know the request.
-    is_too_old: bool,
     /// The command has printed its result. A second JSON document would make that unreadable.
     has_result: bool,
 }
 
 impl CommandError {
     fn new(status: u8, message: impl Display) -> Self {
-        Self { status, message: message.to_string(), is_stale: false, is_too_old: false, has_result: false }
-    }
-
-    fn stale(status: u8, message: impl Display) -> Self {
-        Self { is_stale: true, ..Self::new(status, message) }
+        Self { status, message: message.to_string(), is_stale: false, has_result: false }
     }
 }
 

@@ -1,38 +1,34 @@
 //! The controller of `pengine`. Programs use it through that crate, as `pengine::controller`.
+//!
+//! This crate is internal. What `pengine` doesn't offer of it may change in any release.
 #![forbid(unsafe_code)]
 
-mod controller;
-
-// The programs of this project need these modules. They are no part of the API.
-#[doc(hidden)]
 pub mod alerts;
-#[doc(hidden)]
-pub mod compat;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod completion;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod configuration_log;
-#[doc(hidden)]
-#[allow(unnameable_types)]
+mod controller;
+#[allow(missing_docs, unnameable_types)]
 pub mod core;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod forecast;
-#[doc(hidden)]
+#[allow(missing_docs)]
+pub mod protocol;
+#[allow(missing_docs)]
 pub mod rejection;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod scenario;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod simulated_agents;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod verdict;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod worker;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod xpath;
 
 pub use controller::{
-    Capacity, Change, Controller, Error, ErrorKind, Event, Instance, Job, JobId, Migration, NodeStatus, Notice, Outcome,
-    Overcommitment, Preview, Problem, ProblemKind, ResourceStatus, Status, Time,
+    Capacity, Change, Controller, Error, ErrorKind, Event, Input, Instance, Job, JobId, Message, Migration, NodeStatus, Notice,
+    Outcome, Output, Overcommitment, Preview, Problem, ProblemKind, ResourceStatus, Status, Time, rebalance_change,
 };
-#[doc(hidden)]
-pub use controller::{Input, Message, Output, rebalance_change};

@@ -1,6 +1,7 @@
 //! The engine of `pengine`: it reads a CIB, decides what the cluster has to do, and explains why.
 //!
 //! It reads no clock, no files and no environment variables. Programs use it through the crate `pengine`, which has the manual.
+//! This crate is internal. What `pengine` doesn't offer of it may change in any release.
 #![forbid(unsafe_code)]
 
 mod actions;
@@ -20,61 +21,43 @@ pub mod report;
 mod schedule;
 pub mod transition;
 
+pub use analysis::blocked::{BlockedChange, Blocker};
+pub use analysis::careful::is_of_pengined;
 #[cfg(feature = "check")]
 pub use analysis::check;
+pub use analysis::digests::{Digest, OperationDigests};
 pub use analysis::fence_devices::FenceDevice;
-#[doc(hidden)]
-pub use analysis::fencing;
-#[doc(hidden)]
+pub use analysis::holds::KeptHolds;
+pub use analysis::left_alone::{LeftAlone, Objection};
+pub use analysis::live_settings::{dissolved_with_live_settings, guards_data, keep_live_settings, removed_elements};
+pub use analysis::masking::{Audience, Masks};
 pub use analysis::membership::has_no_coordinator;
+pub use analysis::rebalancing::Rebalancing;
+pub use analysis::resource_settings::ResourceSettings;
+pub use analysis::utilization::{Load, Utilization};
 #[cfg(feature = "check")]
-#[doc(hidden)]
 pub use analysis::{agent_records::AgentRecords, data_guards::guards_of_removed};
-pub use analysis::{audit, comparison, explain, interruption, record};
-#[doc(hidden)]
-pub use analysis::{
-    blocked::{BlockedChange, Blocker},
-    careful,
-    careful::is_of_pengined,
-    digests::{Digest, OperationDigests},
-    holds::KeptHolds,
-    left_alone::{LeftAlone, Objection},
-    live_settings::{dissolved_with_live_settings, guards_data, keep_live_settings, removed_elements},
-    masking::{Audience, Masks},
-    rebalancing::Rebalancing,
-    resource_settings::ResourceSettings,
-    utilization::{Load, Utilization},
-    wanted,
-};
+pub use analysis::{audit, careful, comparison, explain, fencing, interruption, record, wanted};
 pub use base::limits::{Excess, Limit, Limits};
 #[cfg(feature = "count-passes")]
-#[doc(hidden)]
 pub use base::passes::Passes;
-#[doc(hidden)]
 pub use base::shell::{pengine_command, shell_word};
 #[cfg(feature = "check")]
-#[doc(hidden)]
 pub use base::spelling;
-#[doc(hidden)]
 pub use base::text_part::TextPart;
 pub use cib::{Cib, CibError};
 pub use model::{Diagnostic, NodeMembership, NodeState, Problem, Settings, Severity};
-#[doc(hidden)]
 pub use petgraph;
-#[doc(hidden)]
 pub use read::history::matching::base_name;
 pub use schedule::{Placement, Planned, Planner, Schedule, Snapshot, schedule};
 
 /// Simulation: changes a copy of the CIB, schedules it, and carries out the transition on the copy.
 pub mod simulate {
     pub use crate::analysis::simulate::{EffectiveTime, Injections, Refusal, SimulateError, TicketChange, TimeSource};
-    pub use crate::report::session::{Session, SessionOptions, simulate, simulate_report};
-    #[doc(hidden)]
-    pub use crate::report::session::{Shortcuts, simulate_with};
+    pub use crate::report::session::{Session, SessionOptions, Shortcuts, simulate, simulate_report, simulate_with};
 }
 
 /// The way from what is known of a cluster to what it comes to.
-#[doc(hidden)]
 pub mod outcome {
     pub use crate::analysis::audit::loops::Loop;
     pub use crate::analysis::audit::situation::{Prediction, Situation};
@@ -83,7 +66,6 @@ pub mod outcome {
 }
 
 /// Plans for taking one node after the other out of service.
-#[doc(hidden)]
 pub mod roll {
     pub use crate::analysis::audit::roll::{
         Lack, LackKind, Obstacle, Proof, Request, Survey, TrialMove, Turn, expected_trial, plan, proof,
@@ -91,7 +73,6 @@ pub mod roll {
 }
 
 /// The search for changes that make a cluster do what somebody expects. The controller has the language of expectations.
-#[doc(hidden)]
 pub mod search {
     pub use crate::analysis::search::{
         Act, Aim, Course, Danger, Effort, Events, Expectations, Future, Hold, Miss, Places, SideEffect, Step,
@@ -103,14 +84,13 @@ pub mod search {
 /// What a cluster did and why, from the inputs that its scheduler saved.
 #[cfg(feature = "configure")]
 pub mod history {
-    pub use crate::report::history::{
-        Author, Cause, Decision, DecisionDetails, Decisions, History, HistoryEntry, Moment, NodeChange, PlannedChange, Requested,
-        Selection, Timeline, TransitionDetails, causes,
-    };
     // The programs of this project share the action log. It is no part of the API.
-    #[doc(hidden)]
     pub use crate::report::history::{
         ActionLog, Actions, Clues, Departure, Ending, Incident, LogEntry, LogEvent, LogLine, LoggedFencing, LoggedOperation,
         Passage, PastChange, PastFencing,
+    };
+    pub use crate::report::history::{
+        Author, Cause, Decision, DecisionDetails, Decisions, History, HistoryEntry, Moment, NodeChange, PlannedChange, Requested,
+        Selection, Timeline, TransitionDetails, causes,
     };
 }

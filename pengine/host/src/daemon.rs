@@ -4,7 +4,7 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::time::Duration;
 
-use pengine_control::{Client, Directories, ExtendedRequest, RequestOptions};
+use pengine_control::{Client, Directories, Request, RequestOptions};
 
 use crate::agents::AgentCatalog;
 
@@ -21,7 +21,7 @@ pub fn directories(socket: &Path) -> Option<Box<Directories>> {
     }
     let mut client = Client::connect(socket).ok()?;
     client.set_patience(Some(PATIENCE)).ok()?;
-    client.ask_with(&ExtendedRequest::Directories, &RequestOptions::default()).ok()?.1.directories
+    client.ask_with(&Request::Directories, &RequestOptions::default()).ok()?.1.directories
 }
 
 /// The agents of this machine, and those that only its daemon knows.

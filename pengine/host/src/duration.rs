@@ -29,7 +29,6 @@ pub fn parse_duration_ms(text: &str) -> Result<u64, String> {
 /// # Errors
 ///
 /// The text is no duration.
-#[doc(hidden)]
 pub fn parse_lifetime(text: &str) -> Result<Duration, String> {
     lifetime_from(Timestamp::now(), text).ok_or_else(|| format!("'{text}' is not a duration; use for example 30min, 2h or P7D"))
 }

@@ -3,8 +3,7 @@
 //! All other system calls go through `rustix`. This module uses `nix`, because `rustix` can't ask the system's user database, and
 //! can't hold the credentials of a process from another PID namespace, whose number is 0.
 //!
-//! A look-up can be slow if the users are on another machine. One that fails finds nobody, so whatever a missing user or group
-//! would allow needs the functions that return errors.
+//! A look-up can be slow if the users are on another machine. One that fails is an error, and not a missing user.
 
 use std::ffi::CString;
 use std::io::{self, IoSliceMut};
@@ -31,31 +30,16 @@ pub struct User {
 
 impl User {
     /// The user with this name.
-    #[must_use]
-    pub fn named(name: &str) -> Option<Self> {
-        Self::try_named(name).ok()?
-    }
-
-    /// The user with this number.
-    #[must_use]
-    pub fn with_id(id: u32) -> Option<Self> {
-        Self::try_with_id(id).ok()?
-    }
-
-    /// Like [`Self::named`], but a look-up that fails is an error.
-    #[doc(hidden)]
-    pub fn try_named(name: &str) -> io::Result<Option<Self>> {
+    pub fn named(name: &str) -> io::Result<Option<Self>> {
         Ok(found(unistd::User::from_name(name))?.map(Self::of))
     }
 
-    /// Like [`Self::with_id`], but a look-up that fails is an error.
-    #[doc(hidden)]
-    pub fn try_with_id(id: u32) -> io::Result<Option<Self>> {
+    /// The user with this number.
+    pub fn with_id(id: u32) -> io::Result<Option<Self>> {
         Ok(found(unistd::User::from_uid(Uid::from_raw(id)))?.map(Self::of))
     }
 
     /// The user without rights, with the ids that Linux reserves for it. This needs no look-up.
-    #[doc(hidden)]
     #[must_use]
     pub fn nobody() -> Self {
         Self { name: "nobody".to_owned(), id: 65_534, group: 65_534, home: "/".into() }
@@ -67,14 +51,7 @@ impl User {
 }
 
 /// The groups of a process, in ascending order: its own, and all that the system has for the name of its user.
-#[must_use]
-pub fn groups_of(user: Option<&str>, own_group: u32) -> Vec<u32> {
-    try_groups_of(user, own_group).unwrap_or_else(|_| vec![own_group])
-}
-
-/// Like [`groups_of`], but a look-up that fails is an error.
-#[doc(hidden)]
-pub fn try_groups_of(user: Option<&str>, own_group: u32) -> io::Result<Vec<u32>> {
+pub fn groups_of(user: Option<&str>, own_group: u32) -> io::Result<Vec<u32>> {
     let name = user.map(CString::new).transpose()?;
     let listed = name.map(|name| getgrouplist(&name, Gid::from_raw(own_group))).transpose()?;
     let mut groups: Vec<u32> = listed.into_iter().flatten().map(Gid::as_raw).chain([own_group]).collect();
@@ -90,14 +67,7 @@ pub fn group_id(name: &str) -> Option<u32> {
 }
 
 /// The name of the group with this number.
-#[must_use]
-pub fn group_name(id: u32) -> Option<String> {
-    try_group_name(id).ok()?
-}
-
-/// Like [`group_name`], but a look-up that fails is an error.
-#[doc(hidden)]
-pub fn try_group_name(id: u32) -> io::Result<Option<String>> {
+pub fn group_name(id: u32) -> io::Result<Option<String>> {
     Ok(found(Group::from_gid(Gid::from_raw(id)))?.map(|group| group.name))
 }
 

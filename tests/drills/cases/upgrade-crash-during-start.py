@@ -3,7 +3,7 @@
 Situation: the package is upgraded, but the daemons are not restarted. That of n2 crashes during a start, and systemd
 starts the new program. That crashes, too, beside the released nodes.
 Right result: the start counts, the node keeps its attribute, and nothing is stopped.
-Rules: NODE-53, NODE-54.
+Rules: NODE-51, NODE-54.
 """
 
 NOT_UNDER_PACEMAKER = "it is about two versions of pengined"
@@ -28,11 +28,6 @@ def steps(c):
     c.hold("n2", "web", "start")
     c.run("n1", "crm_resource --resource web --meta --delete-parameter target-role")
     c.wait("n2 web start begins", "web does not start")
-    if c.released_version() == "0.1.0":  # It waits for no daemon.
-        c.may_fence("n2")
-        c.signal("n2", "KILL")
-        c.wait("n[13] web start done", "web does not start elsewhere")
-        return
     c.crash_daemon("n2")
     c.release("n2", "web", "start")
     c.wait("n2 web monitor done", "web is not monitored")

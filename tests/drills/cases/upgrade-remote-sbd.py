@@ -40,6 +40,6 @@ def steps(c):
     c.watch(5)
 
     c.may_fence("r1")
-    c.run("n2", "pengine node attribute set r1 runs-sbd=true --no-wait")
+    c.run("n2", "pengine node attribute set r1 runs-sbd=true")
     c.wait("n. fence disk reboot r1 done", "r1 is not fenced", within=60)
     c.wait("n. web start done", "web stays down")

@@ -103,7 +103,6 @@ def purge(site):
 
 
 def steps(site):
-    # Version 0.1.0 finds its node only by the host name.
     site.boot(*BOTH, packages="released", named_as_nodes=True)
     for part in [follow_the_guide, upgrade, failures, console, doctor, purge]:
         part(site)

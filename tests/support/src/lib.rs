@@ -9,9 +9,14 @@ pub mod lives;
 pub mod namespace;
 pub mod needs;
 pub mod plots;
+pub mod recorded;
 pub mod sample;
 pub mod unclean;
 pub mod visitor;
+
+use std::process::Command;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
 
 #[doc(hidden)]
 pub use harness::{Cases, Test, Verdict, block_on};
@@ -20,10 +25,6 @@ pub use harness::{Harness, run};
 pub use inventory;
 pub use libtest_mimic::{Completion, Failed, Trial};
 pub use pengine_test_attributes::{cases, test};
-
-use std::process::Command;
-use std::thread::sleep;
-use std::time::{Duration, Instant};
 
 /// How long to wait for something that must happen. Machines may be slow or busy.
 pub const PATIENCE: Duration = Duration::from_secs(300);

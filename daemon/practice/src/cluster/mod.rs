@@ -8,12 +8,10 @@ use pengine::cib::{ConfiguredResource, ElementRef};
 use pengine::history::LogEntry;
 use pengine::transition::Work;
 use pengine_control::{Change, Request, ResourceChange};
-use pengine_controller::compat::call_of;
-use pengine_controller::core::base_name;
+use pengine_controller::core::{Address, Call, Now, RequestId, Settings, TransitionInput, base_name};
 use pengine_controller::simulated_agents::{Agents, duration};
 use pengine_controller::{Controller, Error, Event, Job, JobId, Message, Outcome, Time};
 use pengine_host::time_zone::local_zone;
-use pengined::core::{Now, RequestId, RequestSource, Settings, TransitionInput};
 
 use crate::agents;
 use crate::controls::{Damage, Incident, IncidentError, Places};
@@ -109,9 +107,8 @@ impl PracticeCluster {
     }
 
     /// Asks the cluster something. The answer is among the messages, perhaps later.
-    pub(crate) fn request(&mut self, now: Now, source: RequestSource, id: RequestId, request: Request) {
-        let (address, call) = call_of(source, id, request);
-        self.controller.call(time(now), address, call);
+    pub(crate) fn request(&mut self, now: Now, id: RequestId, call: Call) {
+        self.controller.call(time(now), Address::of(id), call);
         self.record_configuration();
     }
 
@@ -146,7 +143,7 @@ impl PracticeCluster {
                 let (resource, node) = self.damage.services.take(&place).ok_or(IncidentError::NotBroken(place.0))?;
                 let change = Change::Resource { resource, change: ResourceChange::Cleanup { node: Some(node) } };
                 // The service may be deleted by now, so the answer doesn't matter.
-                self.request(now, RequestSource::default(), RequestId(0), Request::Change { change, dry_run: false });
+                self.request(now, RequestId(0), Request::Change { change, dry_run: false }.into());
             }
         }
         Ok(())

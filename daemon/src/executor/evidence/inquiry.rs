@@ -9,6 +9,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use pengine::agent::SecretValues;
 use pengine_control::{Clue, ClueSource, Evidence};
+use pengine_controller::core::{AgentCall, CallEnd, CallResult, base_name};
 use rustix::process::Signal;
 use tokio::sync::oneshot;
 
@@ -19,7 +20,6 @@ use super::super::service_files::{Finding, Visit};
 use super::journal::{self, Scope};
 use super::watch::{Moment, Subject, Watch};
 use super::{Dossier, audit_log, holders, lines};
-use crate::core::{AgentCall, CallEnd, CallResult, base_name};
 
 /// How long the journal may take to get what was written before the failure.
 const JOURNAL_DELAY: Duration = Duration::from_millis(100);

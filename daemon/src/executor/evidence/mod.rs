@@ -21,6 +21,7 @@ use std::{fmt, thread};
 use futures_lite::future::Boxed;
 use pengine::agent::SecretValues;
 use pengine_control::Evidence;
+use pengine_controller::core::{AgentCall, AgentClass, CallEnd};
 use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
@@ -29,7 +30,6 @@ use self::log_files::FolderLengths;
 use self::watch::{Moment, Subject, Watch};
 use super::outcome::{CallOutcome, ocf_status};
 use super::service_files::ServiceFiles;
-use crate::core::{AgentCall, AgentClass, CallEnd};
 use crate::disk::EvidenceStore;
 
 /// How long a call waits for a look. A recovery has two of these waits: before the stop, and before the start.
@@ -198,7 +198,7 @@ impl Collector {
 
     /// Keeps what an agent on a remote node has said in a failed call.
     #[cfg(feature = "remote")]
-    pub(super) fn note_remote_result(self: &Arc<Self>, call: &AgentCall, result: &crate::core::CallResult) {
+    pub(super) fn note_remote_result(self: &Arc<Self>, call: &AgentCall, result: &pengine_controller::core::CallResult) {
         let Some(node) = call.remote() else { return };
         let dossier = self.dossier(&format!("{} on {node}", call.resource));
         let mut notes = dossier.notes();

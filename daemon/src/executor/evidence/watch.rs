@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
+use pengine_controller::core::AgentCall;
+
 use super::super::process_info::ticks_since_boot;
 use super::super::process_tree::{Process, Unfinished};
 use super::super::service_files::{Party, Visit};
 use super::log_files::LogFiles;
 use super::service_processes;
-use crate::core::AgentCall;
 
 /// The most processes that are remembered for one resource.
 const MOST_PROCESSES: usize = 256;

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use pengine_controller::core::ExitKind;
+
 use super::search::Service;
-use crate::core::ExitKind;
 
 #[derive(Debug)]
 pub(super) struct Ends {
@@ -41,9 +42,10 @@ impl Ends {
 
 #[cfg(test)]
 mod tests {
+    use pengine_controller::core::ExitKind::{Clean, Crash, Unknown};
+
     use super::super::search::Process;
     use super::*;
-    use crate::core::ExitKind::{Clean, Crash, Unknown};
 
     /// The judgements on some ends, until the watch is over.
     fn judged(candidates: &[i32], usual: usize, exits: &[(i32, ExitKind)]) -> Vec<ExitKind> {

@@ -15,6 +15,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use pengine_controller::core::{AgentCall, AgentClass, CallEnd, CallResult, ExitKind, ProcessExit, changes_resource};
 use pengine_host::agents::unit_name;
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
@@ -25,7 +26,6 @@ use self::processes::Processes;
 use self::search::{Clues, Service};
 use super::process_info::{TICK_MS, ticks_since_boot};
 use super::{Context, ExecutorSettings};
-use crate::core::{AgentCall, AgentClass, CallEnd, CallResult, ExitKind, ProcessExit, changes_resource};
 
 /// How often to look whether a service has returned. The pauses double from one second.
 const LOOKS: u32 = 10;

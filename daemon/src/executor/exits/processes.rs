@@ -7,6 +7,7 @@ use std::process::ExitStatus;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use pengine_controller::core::ExitKind;
 use rustix::io::Errno;
 use rustix::process::{Pid, PidfdFlags, Resource, Signal, getrlimit, pidfd_open};
 use tokio::net::unix::pipe;
@@ -18,7 +19,6 @@ use super::super::process_info::{ProcessInfo, REQUESTS};
 use super::super::service_files::ServiceFiles;
 use super::search::{Clues, Process, Searcher, Service};
 use super::statuses::Statuses;
-use crate::core::ExitKind;
 
 /// The most processes that are watched, if the limit of open files allows more.
 const MOST_WATCHED: u64 = 10_000;

@@ -10,12 +10,12 @@ use std::time::{Duration, Instant};
 use std::{fs, io, thread};
 
 use pengine_control::SOCKET_VARIABLE;
+use pengine_controller::core::AgentCall;
 use tokio::sync::oneshot;
 
 use super::super::environment::INSTANCE;
 use super::super::process_info::{ProcessInfo, Variables};
 use super::super::service_files::{Finding, Party, ServiceFiles, Task, Wanted};
-use crate::core::AgentCall;
 
 /// The most processes that are watched for one resource.
 const MOST_PROCESSES: usize = 8;

@@ -12,10 +12,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use pengine_controller::core::CallEnd;
 use tokio::sync::{Notify, mpsc, oneshot};
 use tokio::time::timeout;
 
+pub(super) use self::messages::NotDone;
 use self::messages::{Order, line_of};
+pub(crate) use self::program::serve;
 use self::supervision::Request;
 use super::call_limits::CallLimits;
 use super::call_record::{Record, unnoted_agent};
@@ -25,10 +28,6 @@ use super::job::Job;
 use super::process::{LAST_WAIT, ProgramResult};
 use super::process_info::{ProcessInfo, Variables, ticks_since_boot};
 use super::process_tree::Process;
-use crate::core::CallEnd;
-
-pub(super) use self::messages::NotDone;
-pub(crate) use self::program::serve;
 
 /// The argument that makes the daemon's program a runner.
 pub(crate) const ARGUMENT: &str = "--run-agents";

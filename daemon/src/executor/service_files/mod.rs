@@ -17,17 +17,16 @@ use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use pengine_controller::core::{AgentCall, AgentClass};
 use tokio::runtime::Handle;
 use tokio::sync::oneshot;
 
 use self::messages::Reply;
-use self::passes::{Closure, Pass, Passes};
-use self::readers::Readers;
-use crate::core::{AgentCall, AgentClass};
-
 pub(super) use self::messages::{Finding, Length, Party, Task, Wanted};
 pub(super) use self::mounts::mount_points;
+use self::passes::{Closure, Pass, Passes};
 pub(crate) use self::reader::{ARGUMENT, serve};
+use self::readers::Readers;
 
 /// What was found, by path. A file that is missing or out of reach has no entry.
 pub(super) type Findings = Vec<(PathBuf, Finding)>;

@@ -85,7 +85,11 @@ fn members(party: Party) -> Vec<Party> {
     let field = |line: &str, index: usize| line.split(':').nth(index)?.parse::<u32>().ok();
     let entries: Vec<&str> = groups.lines().filter(|line| field(line, 2) == Some(group)).collect();
     let names = entries.iter().filter_map(|line| line.split(':').nth(3)).flat_map(|names| names.split(','));
-    let listed = names.filter(|name| !name.is_empty()).map(|name| User::named(name).map_or(party, |user| Party::User(user.id)));
+    let listed = names.filter(|name| !name.is_empty()).map(|name| match User::named(name) {
+        Ok(Some(user)) => Party::User(user.id),
+        // The group stands in for a member who is unknown.
+        Ok(None) | Err(_) => party,
+    });
     let primary = users.lines().filter(|line| field(line, 3) == Some(group)).filter_map(|line| field(line, 2).map(Party::User));
     let members: Vec<Party> = listed.chain(primary).collect();
     if entries.is_empty() || members.is_empty() { vec![party] } else { members }
@@ -95,7 +99,10 @@ fn members(party: Party) -> Vec<Party> {
 pub(super) fn try_as(party: Party, test: impl FnOnce() -> bool + Send) -> Option<bool> {
     let (user, groups) = match party {
         _ if !geteuid().is_root() => return None,
-        Party::User(id) => (id, User::with_id(id).map_or_else(Vec::new, |user| groups_of(Some(&user.name), user.group))),
+        Party::User(id) => match User::with_id(id).ok()? {
+            Some(user) => (id, groups_of(Some(&user.name), user.group).ok()?),
+            None => (id, Vec::new()),
+        },
         Party::Group(id) => (STRANGER, vec![id]),
         Party::Anybody => (STRANGER, Vec::new()),
     };

@@ -5,17 +5,18 @@ mod plugins;
 
 use std::time::Duration;
 
+use options::{Device, OFF};
 use pengine::agent::SecretValues;
+use pengine_controller::core::{
+    ASK_AUTOMATIC, Agent, AgentAction, AgentCall, AgentMetadata, CallEnd, IS_AUTOMATIC, WATCHDOG_AGENT, lists,
+};
 
-use super::Context;
 use super::agent_files::AgentFile;
 use super::call_limits::CallLimits;
-use super::environment;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::{Program, ProgramResult};
 use super::settings::ExecutorSettings;
-use crate::core::{ASK_AUTOMATIC, Agent, AgentAction, AgentCall, AgentMetadata, CallEnd, IS_AUTOMATIC, WATCHDOG_AGENT, lists};
-use options::{Device, OFF};
+use super::{Context, environment};
 
 /// How long the likely winner of a race waits for its own status, in milliseconds. That is half of the loser's delay.
 const OWN_STATUS_MS: u32 = 5_000;

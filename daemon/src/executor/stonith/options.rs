@@ -5,11 +5,11 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use pengine::cib::parse_interval_ms;
+use pengine_controller::core::{AgentCall, AgentMetadata};
 use tokio::time::{Instant, timeout};
 
 use super::super::call_limits::CallLimits;
 use super::super::process::{Program, ProgramResult};
-use crate::core::{AgentCall, AgentMetadata};
 use crate::executor::Context;
 
 /// How often to try an action in all, unless the device has its own number.
@@ -125,8 +125,9 @@ impl Device<'_> {
 
 #[cfg(test)]
 mod tests {
+    use pengine_controller::core::{Agent, AgentAction, AgentClass, AgentParameter, CallId};
+
     use super::*;
-    use crate::core::{Agent, AgentAction, AgentClass, AgentParameter, CallId};
 
     fn call(parameters: &[(&str, &str)]) -> AgentCall {
         AgentCall {

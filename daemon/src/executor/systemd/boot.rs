@@ -10,13 +10,13 @@ use std::time::Duration;
 
 use pengine::Cib;
 use pengine::cib::{ElementRef, single_unit};
+use pengine_controller::core::{AgentCall, AgentClass, base_name};
 use pengine_host::agents::unit_name;
 use tokio::time::{sleep, timeout};
 use tracing::{debug, warn};
 
 use super::super::Context;
 use super::bus::Bus;
-use crate::core::{AgentCall, AgentClass, base_name};
 
 /// The parameter by which a host tells a remote daemon, which has no configuration, that a call is for such a unit.
 const IS_SINGLE: &str = "CRM_meta_single_unit";

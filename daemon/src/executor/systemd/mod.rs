@@ -10,6 +10,7 @@ use std::io;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use pengine_controller::core::{AgentCall, ExitKind};
 use pengine_host::agents::unit_name;
 use tokio::time::timeout;
 
@@ -20,7 +21,6 @@ use self::drop_in::DropIns;
 use self::unit::{POLL_INTERVAL, Unit, not_installed};
 use super::call_limits::CallLimits;
 use super::outcome::{CallOutcome, ocf_status};
-use crate::core::{AgentCall, ExitKind};
 
 /// How long systemd may take to cancel a job.
 const CANCEL_TIME: Duration = Duration::from_secs(2);

@@ -5,6 +5,7 @@ use std::io;
 use std::time::Duration;
 
 use futures_lite::StreamExt as _;
+use pengine_controller::core::ExitKind;
 use tokio::time::{Instant, sleep, timeout_at};
 use zbus::zvariant::OwnedObjectPath;
 
@@ -12,7 +13,6 @@ use super::super::outcome::{CallOutcome, ocf_status};
 use super::super::process_info::REQUESTS;
 use super::bus::{Bus, NO_SUCH_UNIT, UnitProxy};
 use super::drop_in::{DAEMON_UNIT, REMOTE_DAEMON_UNIT};
-use crate::core::ExitKind;
 
 /// How often to check a unit that is starting or stopping.
 pub(super) const POLL_INTERVAL: Duration = Duration::from_millis(250);

@@ -6,10 +6,11 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
+use pengine_node::Input;
+
 use super::CorosyncEvent;
 use super::own_messages::OwnMessages;
 use super::quorum_sync::GroupEvent;
-use crate::node::NodeEvent;
 
 /// Both ends of a queue.
 pub(super) fn event_queue(own_messages: OwnMessages) -> (EventSender, EventReceiver) {
@@ -30,7 +31,7 @@ impl EventSender {
     pub(super) fn send(&self, event: CorosyncEvent) -> bool {
         match event {
             CorosyncEvent::Group(GroupEvent::Message(from, part)) if self.unfinished.load(Ordering::SeqCst) == 0 => {
-                self.own_messages.forward(NodeEvent::MessagePart(from, part));
+                self.own_messages.forward(Input::MessagePart(from, part));
                 true
             }
             event => {
@@ -61,9 +62,10 @@ impl EventReceiver {
 
 #[cfg(test)]
 mod tests {
+    use pengine_node::term::NodeId;
+
     use super::*;
     use crate::inbox::Inbox;
-    use crate::term::NodeId;
 
     #[test]
     fn a_message_overtakes_no_event() {

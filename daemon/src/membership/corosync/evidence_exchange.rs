@@ -7,12 +7,12 @@ use std::sync::Arc;
 use std::thread;
 
 use pengine_control::Evidence;
+use pengine_node::term::NodeId;
 use rust_corosync::{CsError, DispatchFlags, cpg};
 use tracing::warn;
 
 use super::{PAUSE, retry};
 use crate::disk::EvidenceStore;
-use crate::term::NodeId;
 
 const GROUP: &str = "pengine-evidence";
 /// How many of the latest failures each node tells one that joins.

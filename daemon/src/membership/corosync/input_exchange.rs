@@ -1,16 +1,16 @@
 //! Lets the daemons read each other's saved inputs, for `pengine history`.
 //!
-//! They use a process group of their own. So the state machine sees none of this, and older daemons are not asked.
+//! They use a process group of their own. So the state machine sees none of this.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::sync::mpsc;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError, mpsc};
 use std::thread;
 use std::time::Duration;
 
 use pengine_control::NodeInputs;
+use pengine_node::term::NodeId;
 use rust_corosync::{CsError, DispatchFlags, cpg};
 use serde::{Deserialize, Serialize};
 use tracing::warn;
@@ -18,7 +18,6 @@ use tracing::warn;
 use super::{PAUSE, retry};
 use crate::disk::shared_inputs::{Page, Selection, page};
 use crate::membership::InputSource;
-use crate::term::NodeId;
 
 const GROUP: &str = "pengine-inputs";
 /// How long a node may take to send a page.

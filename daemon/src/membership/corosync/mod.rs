@@ -4,7 +4,6 @@ mod event_queue;
 mod evidence_exchange;
 mod input_exchange;
 mod map;
-mod node;
 mod nodes;
 mod one_way_link;
 mod own_messages;
@@ -21,23 +20,20 @@ use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use pengine_controller::core::{CorosyncState, NodeList};
+use pengine_node::Input;
+use pengine_node::term::NodeId;
 use rust_corosync::{CsError, DispatchFlags, TrackFlags, cfg, cmap, cpg, quorum};
-use tokio::sync::watch;
-
-pub(crate) use self::node::CorosyncNode;
-pub use self::nodes::configured_name;
 
 use self::event_queue::{EventReceiver, event_queue};
 use self::input_exchange::InputExchange;
+use self::nodes::configured_name;
 use self::one_way_link::OneWayLinkDetector;
 use self::own_messages::OwnMessages;
 use self::quorum_sync::{GroupEvent, QuorumSync};
 use self::state::StateReader;
 use super::InputSource;
-use crate::core::{CorosyncState, NodeList};
 use crate::inbox::Inbox;
-use crate::node::NodeEvent;
-use crate::term::NodeId;
 
 /// The key that is 1 while corosync reads its configuration again.
 const RELOADING: &str = "config.reload_in_progress";
@@ -198,11 +194,6 @@ impl Corosync {
     ///
     /// [`CorosyncError`].
     pub fn join(self, inbox: Inbox) -> Result<Outgoing, CorosyncError> {
-        self.join_with(inbox, watch::Sender::default())
-    }
-
-    /// Like [`Self::join`]. What else corosync says goes to `state`, each time before a list of nodes goes to the inbox.
-    pub(crate) fn join_with(self, inbox: Inbox, state: watch::Sender<CorosyncState>) -> Result<Outgoing, CorosyncError> {
         refuse_shutdowns()?;
         let callbacks = cpg::Model1Data {
             flags: cpg::Model1Flags::None,
@@ -238,8 +229,7 @@ impl Corosync {
         retry(|| cmap::track_add(&map, RELOADING, kinds(), &callback, 0))
             .map_err(|source| CorosyncError::Refused { what: "follow its list of nodes", source })?;
         let mut state_reader = retry(|| StateReader::connect(self.id)).map_err(CorosyncError::Unreachable)?;
-        let (node_list, first_state) = retry(|| state_reader.read()).map_err(unreadable)?;
-        state.send_replace(first_state);
+        let (node_list, state) = retry(|| state_reader.read()).map_err(unreadable)?;
         retry(|| cpg::join(&group, GROUP)).map_err(|source| CorosyncError::Refused { what: "join its group", source })?;
 
         let own_messages = OwnMessages::new(self.id, inbox);
@@ -322,7 +312,7 @@ struct Listener {
     node_list: NodeList,
     /// The nodes that corosync counts.
     members: BTreeSet<NodeId>,
-    state: watch::Sender<CorosyncState>,
+    state: CorosyncState,
     quorum: bool,
     one_way_links: OneWayLinkDetector,
 }
@@ -332,7 +322,7 @@ impl Listener {
     fn run(mut self, mut waiting: EventReceiver) {
         let mut sync = QuorumSync::default();
         let mut waits_until = None;
-        self.own_messages.forward(NodeEvent::NodeListChanged(self.node_list.clone()));
+        self.own_messages.forward(Input::CorosyncChanged(self.node_list.clone(), self.state.clone()));
         loop {
             let wait = waits_until.map_or(QUIET, |at: Instant| at.saturating_duration_since(Instant::now()));
             let mut events = match waiting.take(wait) {
@@ -361,7 +351,7 @@ impl Listener {
                     self.read_state().into_iter().collect()
                 }
                 Ok(CorosyncEvent::Lost(error)) => {
-                    return self.own_messages.inbox.send_blocking(NodeEvent::ConnectionLost(error.to_string()));
+                    return self.own_messages.inbox.send_blocking(Input::ConnectionLost(error.to_string()));
                 }
                 Err(RecvTimeoutError::Timeout) if sync.is_waiting() => sync.stop_waiting(),
                 Err(RecvTimeoutError::Timeout) => Vec::new(),
@@ -372,7 +362,7 @@ impl Listener {
             }
             if sync.is_waiting() {
                 // With a quorum device the quorum may come much later than the view (NODE-44).
-                waits_until.get_or_insert(Instant::now() + Duration::from_millis(self.state.borrow().pause_ms()));
+                waits_until.get_or_insert(Instant::now() + Duration::from_millis(self.state.pause_ms()));
             } else if self.read_at.elapsed() >= REREAD {
                 events.extend(self.read_state());
             }
@@ -384,9 +374,9 @@ impl Listener {
     }
 
     /// Reads corosync's state. If it has changed, returns the event that makes the node look at it.
-    fn read_state(&mut self) -> Option<NodeEvent> {
+    fn read_state(&mut self) -> Option<Input> {
         self.read_at = Instant::now();
-        let known = (self.node_list.clone(), self.state.borrow().clone());
+        let known = (self.node_list.clone(), self.state.clone());
         let mut present = match self.state_reader.read() {
             Ok(present) => present,
             Err(error) => {
@@ -402,9 +392,8 @@ impl Listener {
         if present == known {
             return None;
         }
-        self.node_list = present.0;
-        self.state.send_replace(present.1);
-        Some(NodeEvent::NodeListChanged(self.node_list.clone()))
+        (self.node_list, self.state) = present.clone();
+        Some(Input::CorosyncChanged(present.0, present.1))
     }
 
     /// Ends corosync, so that the other nodes can continue. Then it ends the daemon in order, with its services.
@@ -416,12 +405,12 @@ impl Listener {
         self.own_messages.leave();
         if let Err(error) = end_corosync(END) {
             tracing::error!("corosync can't be ended: {error}");
-            return self.own_messages.inbox.send_blocking(NodeEvent::ConnectionLost(error.to_string()));
+            return self.own_messages.inbox.send_blocking(Input::ConnectionLost(error.to_string()));
         }
         // Messages of the other nodes don't matter any more.
         while waiting.take(QUIET).is_ok() {}
         self.own_messages.continue_alone();
-        self.own_messages.inbox.send_blocking(NodeEvent::Stop { leave_running: false });
+        self.own_messages.inbox.send_blocking(Input::Stop { leave_running: false });
     }
 }
 
@@ -436,7 +425,7 @@ fn send_all(mut send: impl FnMut(&[u8]) -> Result<(), CsError>, outgoing: &mpsc:
                 Err(CsError::CsErrTryAgain | CsError::CsErrQueueFull) if own_messages.is_in_group() => thread::sleep(PAUSE),
                 Err(error) if own_messages.is_in_group() => {
                     let reason = format!("corosync takes no messages any more: {error}");
-                    return own_messages.inbox.send_blocking(NodeEvent::ConnectionLost(reason));
+                    return own_messages.inbox.send_blocking(Input::ConnectionLost(reason));
                 }
                 Ok(()) | Err(_) => break,
             }

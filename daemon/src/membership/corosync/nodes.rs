@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use pengine::Cib;
+use pengine_node::term::NodeId;
 use rust_corosync::{CsError, cmap};
 
 use super::{RELOADING, map};
-use crate::term::NodeId;
 
 /// The largest number of nodes that corosync supports.
 const MAX_COUNT: u32 = 384;

@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-use crate::term::NodeId;
+use pengine_node::term::NodeId;
 
 /// After more rings than this, each with this node alone, there must be such a link.
 const LONE_RINGS: u32 = 3;

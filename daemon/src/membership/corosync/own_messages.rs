@@ -7,9 +7,10 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use pengine_node::Input;
+use pengine_node::term::{NodeId, View};
+
 use crate::inbox::Inbox;
-use crate::node::NodeEvent;
-use crate::term::{NodeId, View};
 
 /// Clones share their state.
 #[derive(Debug, Clone)]
@@ -48,7 +49,7 @@ impl OwnMessages {
     pub(super) fn add(&self, part: &[u8]) -> bool {
         let mut state = self.state();
         if state.place == MessagePlace::Alone {
-            self.inbox.send_blocking(NodeEvent::MessagePart(self.id, part.to_vec()));
+            self.inbox.send_blocking(Input::MessagePart(self.id, part.to_vec()));
             return false;
         }
         state.unreturned.push_back(part.to_vec());
@@ -56,8 +57,8 @@ impl OwnMessages {
     }
 
     /// Passes an event of the group on to the node.
-    pub(super) fn forward(&self, event: NodeEvent) {
-        if matches!(&event, NodeEvent::MessagePart(from, _) if *from == self.id) {
+    pub(super) fn forward(&self, event: Input) {
+        if matches!(&event, Input::MessagePart(from, _) if *from == self.id) {
             self.state().unreturned.pop_front();
         }
         self.inbox.send_blocking(event);
@@ -77,9 +78,9 @@ impl OwnMessages {
         let mut state = self.state();
         state.place = MessagePlace::Alone;
         for part in std::mem::take(&mut state.unreturned) {
-            self.inbox.send_blocking(NodeEvent::MessagePart(self.id, part));
+            self.inbox.send_blocking(Input::MessagePart(self.id, part));
         }
-        self.inbox.send_blocking(NodeEvent::ViewChanged(View { members: [self.id].into(), quorum: false }));
+        self.inbox.send_blocking(Input::ViewChanged(View { members: [self.id].into(), quorum: false }));
     }
 }
 
@@ -87,7 +88,7 @@ impl OwnMessages {
 #[allow(clippy::unwrap_used)]
 mod tests {
     use super::*;
-    use crate::inbox::Input;
+    use crate::inbox::Incoming;
 
     #[test]
     fn lost_own_messages_are_delivered_after_leaving() {
@@ -95,17 +96,17 @@ mod tests {
         let (id, other) = (NodeId(1), NodeId(2));
         let own_messages = OwnMessages::new(id, inbox);
         assert!(["a", "b", "c"].iter().all(|part| own_messages.add(part.as_bytes())));
-        own_messages.forward(NodeEvent::MessagePart(id, b"a".to_vec()));
-        own_messages.forward(NodeEvent::MessagePart(other, b"x".to_vec()));
+        own_messages.forward(Input::MessagePart(id, b"a".to_vec()));
+        own_messages.forward(Input::MessagePart(other, b"x".to_vec()));
         own_messages.leave();
         assert!(own_messages.add(b"d") && !own_messages.is_in_group());
         own_messages.continue_alone();
         assert!(!own_messages.add(b"e"));
         let mut heard = String::new();
-        while let Ok(Input::Event(event)) = receiver.inputs.try_recv() {
+        while let Ok(Incoming::Input(event)) = receiver.inputs.try_recv() {
             match event {
-                NodeEvent::MessagePart(_, part) => heard.push_str(&String::from_utf8(part).unwrap()),
-                NodeEvent::ViewChanged(_) => heard.push('|'),
+                Input::MessagePart(_, part) => heard.push_str(&String::from_utf8(part).unwrap()),
+                Input::ViewChanged(_) => heard.push('|'),
                 _ => unreachable!(),
             }
         }

@@ -5,8 +5,8 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use crate::node::NodeEvent;
-use crate::term::{NodeId, View};
+use pengine_node::Input;
+use pengine_node::term::{NodeId, View};
 
 /// An event of the group.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,13 +35,13 @@ pub(super) struct QuorumSync {
 
 impl QuorumSync {
     /// Handles an event of the group.
-    pub(super) fn handle_group_event(&mut self, event: GroupEvent) -> Vec<NodeEvent> {
+    pub(super) fn handle_group_event(&mut self, event: GroupEvent) -> Vec<Input> {
         self.waiting.push_back(event);
         self.release()
     }
 
     /// Handles a new count of the quorum.
-    pub(super) fn handle_quorum(&mut self, quorum: bool, nodes: BTreeSet<NodeId>) -> Vec<NodeEvent> {
+    pub(super) fn handle_quorum(&mut self, quorum: bool, nodes: BTreeSet<NodeId>) -> Vec<Input> {
         (self.quorum, self.counted) = (quorum, nodes);
         self.release()
     }
@@ -52,7 +52,7 @@ impl QuorumSync {
     }
 
     /// Stops waiting for a quorum. The nodes changed so fast that corosync has skipped it.
-    pub(super) fn stop_waiting(&mut self) -> Vec<NodeEvent> {
+    pub(super) fn stop_waiting(&mut self) -> Vec<Input> {
         let mut events = Vec::new();
         if let Some(event) = self.waiting.pop_front() {
             events.push(self.event(event));
@@ -61,7 +61,7 @@ impl QuorumSync {
         events
     }
 
-    fn release(&mut self) -> Vec<NodeEvent> {
+    fn release(&mut self) -> Vec<Input> {
         let mut events = Vec::new();
         while let Some(event) = self.waiting.pop_front() {
             // If the nodes change fast, corosync skips a count. That of a later view is no quorum of former members.
@@ -75,7 +75,7 @@ impl QuorumSync {
         }
         if self.waiting.is_empty() && self.sent_quorum.is_some_and(|told| told != self.quorum) {
             self.sent_quorum = Some(self.quorum);
-            events.push(NodeEvent::QuorumChanged(self.quorum));
+            events.push(Input::QuorumChanged(self.quorum));
         }
         events
     }
@@ -88,13 +88,13 @@ impl QuorumSync {
         }
     }
 
-    fn event(&mut self, event: GroupEvent) -> NodeEvent {
+    fn event(&mut self, event: GroupEvent) -> Input {
         match event {
             GroupEvent::View { members, .. } => {
                 self.sent_quorum = Some(self.quorum);
-                NodeEvent::ViewChanged(View { members, quorum: self.quorum })
+                Input::ViewChanged(View { members, quorum: self.quorum })
             }
-            GroupEvent::Message(from, part) => NodeEvent::MessagePart(from, part),
+            GroupEvent::Message(from, part) => Input::MessagePart(from, part),
         }
     }
 }
@@ -116,8 +116,8 @@ mod tests {
         GroupEvent::View { members: nodes(members), gone: nodes(gone) }
     }
 
-    fn told(members: &[u32], quorum: bool) -> NodeEvent {
-        NodeEvent::ViewChanged(View { members: nodes(members), quorum })
+    fn told(members: &[u32], quorum: bool) -> Input {
+        Input::ViewChanged(View { members: nodes(members), quorum })
     }
 
     /// NODE-44: a view waits for its own quorum, and so do the messages after it.
@@ -130,7 +130,7 @@ mod tests {
         let message = GroupEvent::Message(NodeId(1), vec![7]);
         assert_eq!(sync.handle_group_event(message), []);
         assert!(sync.is_waiting());
-        assert_eq!(sync.handle_quorum(false, nodes(&[1])), [told(&[1], false), NodeEvent::MessagePart(NodeId(1), vec![7])]);
+        assert_eq!(sync.handle_quorum(false, nodes(&[1])), [told(&[1], false), Input::MessagePart(NodeId(1), vec![7])]);
     }
 
     /// NODE-17: only corosync counts, and its quorum can change while the members stay.
@@ -140,7 +140,7 @@ mod tests {
         sync.handle_quorum(true, nodes(&[1, 2]));
         assert_eq!(sync.handle_group_event(view(&[1, 2], &[])), [told(&[1, 2], true)]);
         assert_eq!(sync.handle_group_event(view(&[1], &[])), [told(&[1], true)]);
-        assert_eq!(sync.handle_quorum(false, nodes(&[1])), [NodeEvent::QuorumChanged(false)]);
+        assert_eq!(sync.handle_quorum(false, nodes(&[1])), [Input::QuorumChanged(false)]);
     }
 
     #[test]

@@ -1,12 +1,12 @@
 //! Reads corosync's nodes, times and kind of quorum.
 
+use pengine_controller::core::{CorosyncState, NodeList};
+use pengine_node::term::NodeId;
 use rust_corosync::votequorum::{self, NodeInfoFlags};
 use rust_corosync::{CsError, cmap};
 
 use super::nodes::{self, ListedNode};
 use super::{map, votes};
-use crate::core::{CorosyncState, NodeList};
-use crate::term::NodeId;
 
 /// The default of `quorum.device.sync_timeout`, in milliseconds.
 const DEVICE_SYNC_MS: u64 = 30_000;

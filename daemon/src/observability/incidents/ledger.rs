@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use pengine::outcome::{EffectKind, Tense};
+use pengine_controller::core::{Course, Survey, Trouble};
 use pengine_controller::verdict::short_list;
 use serde::{Deserialize, Serialize};
 
 use super::notice::{Minority, Notice};
-use crate::core::{Course, Survey, Trouble};
 
 /// How many notices wait for a recipient that is down. Beyond that the oldest ones are dropped.
 const MAX_OWED: usize = 20;

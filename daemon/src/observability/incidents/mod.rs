@@ -11,20 +11,20 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use jiff::Timestamp;
+use ledger::Ledger;
+use notice::Notice;
 use pengine::outcome::Tense;
 use pengine_control::{AgentRequest, Evidence, Lifetime, Reply, Request};
 use pengine_controller::alerts::IncidentRecipient;
 use pengine_controller::core::change::records::INCIDENTS;
+use pengine_controller::core::{Core, Survey};
+pub(crate) use records::IncidentRecords;
 use tokio::time::{Instant, sleep};
 use tracing::warn;
 
-use crate::core::{Core, Survey};
 use crate::executor::AlertRunner;
 use crate::inbox::Inbox;
-use crate::node::Glances;
-use ledger::Ledger;
-use notice::Notice;
-pub(crate) use records::IncidentRecords;
+use crate::inspection::Inspections;
 
 /// How many nodes have a ledger as their attribute. The attributes of a node go when it leaves.
 const COPIES: usize = 3;
@@ -36,7 +36,7 @@ const RETRIES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_se
 /// Follows the incidents while this node is the coordinator.
 #[derive(Debug)]
 pub(crate) struct IncidentReporter {
-    glances: Glances,
+    inspections: Inspections,
     inbox: Inbox,
     runner: AlertRunner,
     records: IncidentRecords,
@@ -76,8 +76,16 @@ impl Look {
 }
 
 impl IncidentReporter {
-    pub(crate) fn new(glances: Glances, inbox: Inbox, runner: AlertRunner, records: IncidentRecords) -> Self {
-        Self { glances, inbox, runner, records, is_collecting: false, unconfirmed: BTreeMap::new(), failures: BTreeMap::new() }
+    pub(crate) fn new(inspections: Inspections, inbox: Inbox, runner: AlertRunner, records: IncidentRecords) -> Self {
+        Self {
+            inspections,
+            inbox,
+            runner,
+            records,
+            is_collecting: false,
+            unconfirmed: BTreeMap::new(),
+            failures: BTreeMap::new(),
+        }
     }
 
     /// Runs until it is dropped.
@@ -86,7 +94,7 @@ impl IncidentReporter {
         loop {
             sleep(pause).await;
             let evidence = if std::mem::take(&mut self.is_collecting) { self.records.evidence().await } else { Vec::new() };
-            pause = if let Some(look) = self.glances.read(move |core| Look::at(core, &evidence)).await.flatten() {
+            pause = if let Some(look) = self.inspections.read(move |core| Look::at(core, &evidence)).await.flatten() {
                 self.report(&look).await
             } else {
                 // No later call of this node would take a failure back.

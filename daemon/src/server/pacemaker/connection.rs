@@ -5,8 +5,8 @@ use std::os::fd::{AsFd as _, OwnedFd};
 use std::sync::Arc;
 use std::time::Duration;
 
-use pengine_control::{Reply, Request};
-use pengine_controller::compat::RequestDetails;
+use pengine_control::Reply;
+use pengine_controller::protocol::RequestLine;
 use pengine_host::ipc::{self, Channel, Client, Form, Grantee, Message, TooLarge, flag};
 use pengine_tools::{
     CibWatch, Fitness, IpcAnswer, IpcOrigin, IpcPurpose, IpcRequest, IpcService, Relay, SavedConfigurations, answer_for_sbd,
@@ -22,7 +22,7 @@ use tokio::time::{Instant, sleep_until, timeout};
 use tracing::warn;
 
 use super::super::access::Access;
-use super::super::connection::{LONGEST_LINE, SEND_TIME, UNAUTHORIZED_TIME, peer, request_for_process};
+use super::super::connection::{LONGEST_LINE, SEND_TIME, UNAUTHORIZED_TIME, call_for_process, peer};
 use super::super::sender::Sender;
 use super::{FAREWELL_ARGUMENT, Shared, named_user, sbd};
 use crate::disk::saved_configurations;
@@ -227,7 +227,7 @@ impl Connection {
     /// Runs a function in a thread where it can wait for the node's answers.
     async fn relayed<T: Send + 'static>(&self, work: impl FnOnce(Relay<'_>) -> T + Send + 'static) -> io::Result<T> {
         let (caller, shared, runtime) = (self.caller.clone(), self.shared.clone(), Handle::current());
-        Ok(spawn_blocking(move || work(&|request, details| runtime.block_on(caller.request(&shared, request, details)))).await?)
+        Ok(spawn_blocking(move || work(&|line| runtime.block_on(caller.request(&shared, line)))).await?)
     }
 
     async fn tell_changes(&mut self) -> io::Result<()> {
@@ -282,11 +282,14 @@ impl Connection {
 }
 
 impl Caller {
-    async fn request(&self, shared: &Shared, request: Request, details: RequestDetails) -> Reply {
-        let for_user = details.for_user.clone().or_else(|| self.named_user.clone());
-        let details = RequestDetails { takes_copy: true, for_user, ..details };
-        match self.sender.judge_from(Some(self.program.clone()), request, details).await {
-            Ok((source, request)) => request_for_process(&shared.inbox, Some(self.process), source, request).await,
+    async fn request(&self, shared: &Shared, mut line: RequestLine) -> Reply {
+        line.for_user = line.for_user.or_else(|| self.named_user.clone());
+        line.options.program = Some(self.program.clone());
+        match self.sender.judge(line).await {
+            Ok(mut call) => {
+                call.terms.takes_copy = true;
+                call_for_process(&shared.inbox, Some(self.process), call).await.reply
+            }
             Err(refusal) => Reply::Refused(refusal),
         }
     }

@@ -6,7 +6,7 @@ use pengine::cib::ElementRef;
 use pengine::cib::edit::{Move, MoveKind, moves};
 use pengine::record::remembers_failures;
 use pengine::{Cib, Settings, Snapshot};
-use pengine_control::{Change, ExtendedRequest, ResourceChange};
+use pengine_control::{Change, Request, ResourceChange};
 use pengine_controller::core::base_name;
 use pengine_controller::core::change::{Move as LimitedMove, present_nodes};
 use pengine_host::time_zone::with_assumed_zone;
@@ -88,7 +88,7 @@ impl CrmResource {
             return Err(ToolError::no_such(format_args!("{resource} is not running, so it can't be restarted")));
         }
         match self.node.clone() {
-            Some(node) => session.extended(&ExtendedRequest::RestartOn { resource: resource.clone(), node, dry_run: false })?,
+            Some(node) => session.perform(&Request::RestartOn { resource: resource.clone(), node, dry_run: false })?,
             None => drop(session.change(Change::Resource { resource: resource.clone(), change: ResourceChange::Restart })?),
         }
         session.wait_until_idle(self.timeout)?;
@@ -114,9 +114,10 @@ impl CrmResource {
             None => top_resources(&session.cib()?).filter_map(ElementRef::id).map(str::to_owned).collect(),
         };
         for resource in resources {
-            let refresh = ExtendedRequest::Refresh { resource: resource.clone(), node: self.node.clone() };
-            // The cleanup of an older daemon is a refresh, and so is that of a file.
-            if !(self.refresh && session.file().is_none() && session.try_extended(&refresh)?) {
+            // The cleanup of a file is a refresh.
+            if self.refresh && session.file().is_none() {
+                session.perform(&Request::Refresh { resource, node: self.node.clone() })?;
+            } else {
                 session.change(Change::Resource { resource, change: ResourceChange::Cleanup { node: self.node.clone() } })?;
             }
         }

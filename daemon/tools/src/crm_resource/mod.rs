@@ -11,16 +11,16 @@ mod queries;
 
 use std::time::Duration;
 
+use agents::AgentArgs;
 use clap::{ArgGroup, Parser};
-use pengine_control::ExtendedRequest;
+use forced::ForcedArgs;
+use pengine_control::Request;
 use pengine_controller::core::base_name;
 use pengine_host::duration::parse_duration;
+pub(super) use queries::top_resources;
 
 use super::session::{Session, ToolError};
 use super::{CommonArgs, OutputArgs, Tool};
-use agents::AgentArgs;
-use forced::ForcedArgs;
-pub(super) use queries::top_resources;
 
 /// Prints a resource, or changes its parameters and where it may run
 #[derive(Debug, Parser)]
@@ -242,8 +242,9 @@ impl CrmResource {
             _ if self.restart => self.restart(session, resource?),
             _ if self.delete => self.delete(session, &resource?),
             // An agent's own name may have the number of its instance.
-            _ if self.fail => session
-                .extended(&ExtendedRequest::FailResource { resource: base_name(&resource?).to_owned(), node: self.node.clone() }),
+            _ if self.fail => {
+                session.perform(&Request::FailResource { resource: base_name(&resource?).to_owned(), node: self.node.clone() })
+            }
             _ => self.move_or_ban(session, resource?),
         }
     }

@@ -6,9 +6,8 @@ use pengine::check::new_structure_findings;
 use pengine::cib::storable::check_element;
 use pengine::cib::write_xml;
 use pengine::{Cib, Severity};
-use pengine_control::{Refusal, Reply, Request};
-use pengine_controller::compat::{RequestSource, call_of, reply_for};
-use pengine_controller::core::{Mode, RequestId, answer_offline, with_own_schema};
+use pengine_control::{Refusal, Reply, Request, Response};
+use pengine_controller::core::{Call, Mode, answer_offline, with_own_schema};
 use pengine_host::files::{NewFile, is_packed};
 
 use super::{Edit, parse, read, version_of};
@@ -26,10 +25,10 @@ impl Session<'_> {
     pub(crate) fn ask_file(&mut self, path: &Path, request: &Request) -> Result<Result<Reply, Refusal>, ToolError> {
         let before = parse(read(path)?)?;
         let mut after = before.clone();
-        let (address, call) = call_of(RequestSource::default(), RequestId(0), request.clone());
+        let call = Call::from(request.clone());
         let answer = (call.mode == Mode::Do).then(|| answer_offline(&mut after, &host_name(), real_now(), &call.what));
         let answer = answer.flatten().ok_or_else(needs_cluster)?;
-        let reply = answer.refusal().map_or_else(|| Ok(reply_for(address, answer)), |rejection| Err(rejection.into()));
+        let reply = answer.refusal().map_or_else(|| Ok(Response::from(answer).reply), |rejection| Err(rejection.into()));
         if reply.is_ok() {
             self.save(path, &before, after)?;
         }

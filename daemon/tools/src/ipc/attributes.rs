@@ -2,7 +2,7 @@
 
 use pengine::cib::{ElementRef, is_true, parse_interval_ms};
 use pengine::record::remembers_failures;
-use pengine_control::{AgentRequest, Dampening, ExtendedRequest, Lifetime, NodeValue};
+use pengine_control::{AgentRequest, Dampening, Lifetime, NodeValue, Request};
 
 use super::{Answered, IpcOrigin, IpcRequest, ack};
 use crate::document::transient_attributes;
@@ -56,10 +56,10 @@ fn change(session: &mut Session<'_>, request: ElementRef<'_>, tool: &IpcRequest)
     match (task, request.attr("attr_regex")) {
         // The controller has removed the node.
         ("peer-remove", _) if tool.origin != IpcOrigin::Remote => {}
-        ("refresh", _) => session.extended(&ExtendedRequest::ReleaseAttributes)?,
+        ("refresh", _) => session.perform(&Request::ReleaseAttributes)?,
         ("clear-failure", _) => clear_failures(session, request, tool)?,
         ("update" | "update-both", Some(pattern)) => {
-            session.extended(&ExtendedRequest::SetMatchingAttributes { pattern: pattern.to_owned(), value, node, lifetime })?;
+            session.perform(&Request::SetMatchingAttributes { pattern: pattern.to_owned(), value, node, lifetime })?;
         }
         ("update" | "update-both" | "update-delay", None) => {
             let name = name_in(request)?;
@@ -78,7 +78,7 @@ fn change(session: &mut Session<'_>, request: ElementRef<'_>, tool: &IpcRequest)
         _ => return Err(ToolError::usage(format_args!("the request '{task}' for attributes is not supported"))),
     }
     if request.attr("attr_sync_point") == Some("cluster") {
-        session.extended(&ExtendedRequest::AwaitCluster)?;
+        session.perform(&Request::AwaitCluster)?;
     }
     Ok(())
 }

@@ -2,7 +2,7 @@
 
 use pengine::base_name;
 use pengine::cib::ElementRef;
-use pengine_control::{ExtendedRequest, NodeName};
+use pengine_control::{NodeName, Request};
 
 use super::{IpcOrigin, IpcRequest};
 use crate::crm_resource::top_resources;
@@ -29,7 +29,7 @@ pub(super) fn answer(session: &mut Session<'_>, tool: &IpcRequest) -> Result<Opt
             let node = request.child("crm_xml").and_then(|arguments| arguments.children().next()?.attr("on_node"));
             let cib = session.cib()?;
             for resource in top_resources(&cib).filter_map(ElementRef::id) {
-                session.extended(&ExtendedRequest::Refresh { resource: resource.to_owned(), node: node.map(str::to_owned) })?;
+                session.perform(&Request::Refresh { resource: resource.to_owned(), node: node.map(str::to_owned) })?;
             }
             String::new()
         }
@@ -84,9 +84,9 @@ fn change_history(session: &mut Session<'_>, tool: &IpcRequest) -> Result<(), To
     let resource = operation.and_then(|operation| operation.child("primitive")?.id());
     let resource = base_name(resource.ok_or_else(|| ToolError::usage("the request names no resource"))?).to_owned();
     let node = Some(tool.meant_node(operation.and_then(|operation| operation.attr("on_node"))).to_owned());
-    session.extended(&if request.attr("crm_task") == Some("lrm_fail") {
-        ExtendedRequest::FailResource { resource, node }
+    session.perform(&if request.attr("crm_task") == Some("lrm_fail") {
+        Request::FailResource { resource, node }
     } else {
-        ExtendedRequest::Refresh { resource, node }
+        Request::Refresh { resource, node }
     })
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use pengine::cib::ElementRef;
-use pengine_control::{Change, ExtendedRequest, FenceAction, NodeChange};
+use pengine_control::{Change, FenceAction, NodeChange, Request};
 
 use super::{Answered, ack, has_flag};
 use crate::session::{Session, ToolError, real_now};
@@ -99,7 +99,7 @@ fn fence(session: &mut Session<'_>, request: ElementRef<'_>, program: &str) -> R
 fn history(session: &mut Session<'_>, request: ElementRef<'_>) -> Result<String, ToolError> {
     let node = target(session, request)?;
     if has_flag(request.attr("st_callopt"), flag::CLEAN_UP) {
-        return session.extended(&ExtendedRequest::ClearFencingHistory { node }).map(|()| String::new());
+        return session.perform(&Request::ClearFencingHistory { node }).map(|()| String::new());
     }
     let entries = history::read(session, node.as_deref().unwrap_or("*"))?;
     Ok(element("st_history", &[], &entries.iter().map(history_entry).collect::<String>()))

@@ -9,14 +9,13 @@ mod controller;
 mod fencer;
 mod for_sbd;
 
+pub use cib_view::CibWatch;
+pub use for_sbd::{Fitness, answer_for_sbd, launcher_answer, reminder_for_sbd};
 use pengine::cib::ElementRef;
 
 use crate::document::{fragment, top_of};
 use crate::session::{Environment, Relay, SavedConfigurations, Session, ToolError};
 use crate::xml::element;
-
-pub use cib_view::CibWatch;
-pub use for_sbd::{Fitness, answer_for_sbd, launcher_answer, reminder_for_sbd};
 
 /// The status of an acknowledgement after which a tool waits for an event (IPC-17).
 const EVENT_FOLLOWS: u8 = 112;
@@ -162,7 +161,6 @@ impl IpcRequest {
     }
 
     /// The event that ends the tool's wait if the daemon crashes. Only a tool that is told to wait beyond its own timeout needs one.
-    #[doc(hidden)]
     #[must_use]
     pub fn event_after_crash(&self) -> Option<String> {
         let waits_long = self.service == IpcService::Fencer && !self.waits && fencer::advance_notice(self.payload()).is_some();

@@ -4,12 +4,11 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use pengine::Cib;
 use pengine::cib::ElementRef;
-use pengine_control::{ClientError, Refusal, Reply, Request};
+use pengine_control::{Reply, Request};
+use pengine_controller::core::HISTORY_SECTION;
 
 use super::super::session::{Session, ToolError, unexpected_reply};
-use super::older_daemons;
 use crate::xml;
-use pengine_controller::core::HISTORY_SECTION;
 
 /// One fencing.
 #[derive(Debug)]
@@ -32,11 +31,9 @@ pub(crate) enum Progress {
 
 /// The history of one node, or of all with `*`. The newest entry comes first.
 pub(crate) fn read(session: &mut Session<'_>, node: &str) -> Result<Vec<Entry>, ToolError> {
-    let mut entries = match session.ask_cluster(&Request::Cib { section: Some(HISTORY_SECTION.to_owned()) })? {
-        Ok(Reply::Cib { xml, .. }) => parse(&xml)?,
-        Ok(other) => return Err(unexpected_reply(other)),
-        Err(ClientError::Refused(Refusal::Unknown { .. })) => older_daemons::history(session)?,
-        Err(error) => return Err(error.into()),
+    let mut entries = match session.ask_cluster(&Request::Cib { section: Some(HISTORY_SECTION.to_owned()) })?? {
+        Reply::Cib { xml, .. } => parse(&xml)?,
+        other => return Err(unexpected_reply(other)),
     };
     entries.retain(|entry| node == "*" || entry.target.eq_ignore_ascii_case(node));
     entries.reverse();

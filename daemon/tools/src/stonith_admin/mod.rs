@@ -3,25 +3,19 @@
 mod devices;
 mod dlm;
 pub(super) mod history;
-mod older_daemons;
 
 use std::time::Duration;
 
 use clap::{ArgGroup, Parser};
-use pengine_control::{Change, ExtendedRequest, FenceAction, NodeChange};
+use devices::DeviceArgs;
+pub(super) use devices::configured_devices;
+pub(super) use dlm::DlmFence;
+use history::Entry;
+use pengine_control::{Change, FenceAction, NodeChange, Request};
 use pengine_host::duration::parse_duration;
 
 use super::session::{Session, ToolError, real_now};
 use super::{CommonArgs, OutputArgs, Tool, xml};
-use devices::DeviceArgs;
-use history::Entry;
-use pengine_control::TOO_OLD;
-
-pub(super) use devices::configured_devices;
-pub(super) use dlm::DlmFence;
-
-/// How long to wait for an older coordinator if no timeout is given.
-const PATIENCE: Duration = Duration::from_secs(120);
 
 /// Fences a node and waits for the result, or prints the history of fencing
 #[derive(Debug, Parser)]
@@ -118,7 +112,7 @@ impl StonithAdmin {
     }
 
     fn clean_up(&self, session: &mut Session<'_>, node: &str) -> Result<String, ToolError> {
-        session.extended(&ExtendedRequest::ClearFencingHistory { node: (node != "*").then(|| node.to_owned()) })?;
+        session.perform(&Request::ClearFencingHistory { node: (node != "*").then(|| node.to_owned()) })?;
         let is_silent = self.quiet || session.is_xml;
         Ok(if is_silent { String::new() } else { format!("cleaning up fencing-history for node {node}\n") })
     }
@@ -151,7 +145,7 @@ pub(super) fn name_of_id(session: &mut Session<'_>, id: &str) -> Result<String, 
     node.map(|node| node.name).ok_or_else(|| ToolError::no_such(format_args!("no node has the number {id}")))
 }
 
-/// See [`ExtendedRequest::Fence`].
+/// See [`Request::Fence`].
 pub(super) struct FenceRequest {
     pub(super) node: String,
     pub(super) action: FenceAction,
@@ -166,12 +160,6 @@ impl FenceRequest {
     pub(super) fn send(self, session: &mut Session<'_>) -> Result<(), ToolError> {
         let Self { node, action, enough_since, timeout, delay_s, client } = self;
         let timeout_s = timeout.and_then(|timeout| u32::try_from(timeout.as_secs()).ok());
-        let request = ExtendedRequest::Fence { node: node.clone(), action, enough_since, timeout_s, delay_s, client };
-        match session.try_extended(&request) {
-            Ok(true) => Ok(()),
-            Err(error) if !error.message.starts_with(TOO_OLD) => Err(error),
-            _ if action == FenceAction::On => Err(ToolError::failed(format_args!("{TOO_OLD}; update it first"))),
-            _ => older_daemons::fence(session, node, timeout.unwrap_or(PATIENCE)),
-        }
+        session.perform(&Request::Fence { node, action, enough_since, timeout_s, delay_s, client })
     }
 }

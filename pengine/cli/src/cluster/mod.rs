@@ -13,6 +13,7 @@ pub(super) mod postgresql;
 mod remote_key;
 mod remote_nodes;
 pub(super) mod report;
+mod restart_daemon;
 mod rights;
 mod roll;
 mod setup;
@@ -26,7 +27,7 @@ use clap::{Args, Subcommand};
 
 use self::backup::{BackupArgs, RestoreArgs};
 use self::files::{Files, Folder};
-use self::handover::{Handover, Kind, Manager};
+use self::handover::{Handover, Kind};
 use self::machine::{Machine, Member};
 use self::remote_key::RemoteKey;
 use self::remote_nodes::AddRemoteArgs;
@@ -254,12 +255,7 @@ impl ClusterArgs {
             ClusterCommand::HandBack => {
                 self.machines.with_members(|members| Handover::new(Kind::HandBack, members)?.run(self.dry_run))
             }
-            ClusterCommand::RestartDaemon => {
-                let machine = Machine { address: None };
-                // After an interrupted restart there may be no daemon to ask.
-                let name = Manager::Pengined.node_name(machine).or_else(|_| self.listed_name())?;
-                Handover::new(Kind::RestartDaemon, &[Member { name: &name, machine }])?.run(self.dry_run)
-            }
+            ClusterCommand::RestartDaemon => restart_daemon::run(&Steering::of(socket), self.dry_run),
             ClusterCommand::Doctor => return self.machines.with_members(doctor::run),
             ClusterCommand::Report(args) => self.machines.with_members(|members| args.run(members, socket, self.dry_run)),
             ClusterCommand::Propagate => self.propagate(socket),
@@ -416,13 +412,6 @@ impl ClusterArgs {
             format!("--here={}", self.machines.own_node(&self.machines.nodes()?)?.name),
             format!("--socket={}", absolute(&socket.path())?.display()),
         ])
-    }
-
-    /// The name with which the daemon starts on this machine.
-    fn listed_name(&self) -> Result<String, CommandError> {
-        let nodes = self.machines.nodes()?;
-        let own = self.machines.own_node(&nodes)?;
-        if own.is_nameless() { self.machines.here() } else { Ok(own.name.clone()) }
     }
 
     /// Returns the folders of all other nodes.

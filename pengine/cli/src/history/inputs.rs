@@ -148,7 +148,7 @@ fn of_other_nodes(socket: &SocketArg, since: Option<i64>, until: Option<i64>) ->
     });
     let found = found.unwrap_or_default();
     for node in &found.missing {
-        let why = if node.online { "has an older version or doesn't answer" } else { "is offline" };
+        let why = if node.online { "doesn't answer" } else { "is offline" };
         print_warning(format_args!("{} {why}, so any transitions that it planned as coordinator (DC) are missing", node.name));
     }
     for node in &found.shortened {

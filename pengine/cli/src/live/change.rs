@@ -8,14 +8,14 @@ use pengine::cib::{EditableCib, write_xml};
 use pengine::outcome::{Outcome, Tense};
 use pengine::report::fold_long_lines;
 use pengine_control::{
-    Aim, Change, CibChange, ClusterStatus, ExtendedRequest, Forecast, NodeChange, Original, Reply, Request, RequestOptions,
-    Version, exit_status, repeat_while_stale,
+    Aim, Change, CibChange, ClusterStatus, Forecast, NodeChange, Original, Reply, Request, RequestOptions, Version, exit_status,
+    repeat_while_stale,
 };
-use pengine_controller::compat::AskLine;
 use pengine_controller::core::Ask;
 use pengine_controller::forecast::{
     effect_text, kill_warnings, outcome_of, outcome_text, repair_warnings, set_outcome, stop_warning, stopping_text,
 };
+use pengine_controller::protocol::request_of;
 use serde::Serialize;
 
 use super::super::CommandError;
@@ -97,8 +97,6 @@ pub(super) struct Submission {
 #[derive(Debug, Clone)]
 enum Form {
     Change(Change),
-    /// The request that makes it, and the one that tries it.
-    Extended(ExtendedRequest, ExtendedRequest),
     Ask(Ask),
 }
 
@@ -132,8 +130,16 @@ impl Submission {
         !matches!(
             self.form,
             Form::Change(Change::Node { change: NodeChange::Fence | NodeChange::ConfirmOff, .. })
-                | Form::Extended(ExtendedRequest::Refresh { .. }, _)
+                | Form::Ask(Ask::Refresh { .. })
         )
+    }
+
+    /// Warns of the harm that an edit of the configuration does. Other commands have asked the user before.
+    fn warn_of_hazard(&self, forecast: Option<&Forecast>) {
+        if let (Form::Change(Change::Cib(_)), Some(hazard)) = (&self.form, forecast.and_then(|forecast| forecast.hazard.as_ref()))
+        {
+            print_warning(hazard);
+        }
     }
 
     fn changes_nothing(&self, forecast: &Forecast) -> bool {
@@ -181,11 +187,6 @@ impl Submission {
     pub(super) fn restoring(self, restores: bool) -> Self {
         Self { restores, ..self }
     }
-
-    /// The same goal, which the first request reaches. The second one is its dry run.
-    pub(super) fn by_request(self, real: ExtendedRequest, trial: ExtendedRequest) -> Self {
-        Self { form: Form::Extended(real, trial), ..self }
-    }
 }
 
 /// The answer to a dry run.
@@ -193,7 +194,7 @@ impl Submission {
 pub(super) struct Plan {
     /// The forecast as text.
     pub(super) plan: String,
-    /// An older daemon sends none.
+    /// A user who may not read the whole CIB gets none.
     #[serde(flatten)]
     pub(super) forecast: Option<Forecast>,
 }
@@ -208,7 +209,7 @@ impl Plan {
 #[derive(Debug, Serialize)]
 pub(super) struct Saved {
     pub(super) version: Version,
-    /// What the change sets off. An older daemon can't tell.
+    /// What the change sets off, if a dry run has told that.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) effect: Option<String>,
     #[serde(skip)]
@@ -327,8 +328,7 @@ impl ChangeArgs {
                 let deadline = deadline.map(|deadline| if change.restores { deadline + RESTORE_TIME } else { deadline });
                 daemon.send(&Request::Change { change: edit.clone(), dry_run: false }, &options, deadline)?
             }
-            Form::Extended(real, _) => daemon.send_extended(real, &options)?,
-            Form::Ask(ask) => daemon.send_ask(&AskLine { ask: ask.clone(), dry_run: false }, &options)?,
+            Form::Ask(ask) => daemon.send(&request_of(ask.clone(), false), &options, None)?,
         };
         let Reply::Changed { version } = reply else { return Err(unexpected_reply(reply)) };
         forecast.iter().flat_map(repair_warnings).for_each(print_warning);
@@ -359,13 +359,13 @@ impl ChangeArgs {
         options.aim = self.aim(change).map(Box::new);
         let (reply, mut details) = match &change.form {
             Form::Change(change) => daemon.send(&Request::Change { change: change.clone(), dry_run: true }, &options, None)?,
-            Form::Extended(_, trial) => daemon.send_extended(trial, &options)?,
-            Form::Ask(ask) => daemon.send_ask(&AskLine { ask: ask.clone(), dry_run: true }, &options)?,
+            Form::Ask(ask) => daemon.send(&request_of(ask.clone(), true), &options, None)?,
         };
         let Reply::Plan { text } = reply else { return Err(unexpected_reply(reply)) };
         if let Some(forecast) = details.forecast.as_mut().filter(|_| !change.leaves_constraints) {
             set_outcome(forecast, &Outcome { begun: Vec::new(), ..outcome_of(forecast) });
         }
+        change.warn_of_hazard(details.forecast.as_ref());
         if self.no_interruption {
             refuse_interruptions(daemon, details.forecast.as_ref(), &change.named)?;
         }

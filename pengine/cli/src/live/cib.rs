@@ -14,7 +14,6 @@ use super::super::CommandError;
 use super::super::input::Source;
 use super::super::output::{print_note, print_warning};
 use super::change::{ChangeArgs, Submission, repeat_if_stale};
-use super::compat::stop_removed;
 use super::preview::{Refuses, check_change};
 use super::{CommonArgs, Daemon, end_last_line, unexpected_reply};
 
@@ -113,7 +112,6 @@ impl CibArgs {
                     // Even a forced change must not overwrite what an agent records meanwhile.
                     let base = base.or(keep_records(daemon, &mut xml)?);
                     args.check(daemon, CibChange::Replace { xml: xml.clone(), base })?;
-                    let base = if *stop_first { stop_removed(daemon, &xml, base, (&args.change, &[]), deadline)? } else { base };
                     args.make(daemon, CibChange::Replace { xml, base }, *stop_first, deadline)
                 };
                 if base.is_some() { replace() } else { repeat_if_stale(replace) }

@@ -7,10 +7,9 @@ use pengine::outcome::{Outcome, Tense};
 use pengine::report::document::Role;
 use pengine::{Cib, is_of_pengined};
 use pengine_control::{
-    Client, ClientError, ClusterStatus, Evidence, Health, Problem, Refusal, Reply, ReplyDetails, Request, RequestOptions,
-    TransitionState,
+    Client, ClusterStatus, Evidence, Health, Problem, Reply, ReplyDetails, Request, RequestOptions, TransitionState,
 };
-use pengine_controller::verdict::compat::{from_reply, to_reply};
+use pengine_controller::verdict::reply::{from_reply, to_reply};
 use pengine_controller::verdict::{Issue, Verdict, short_list};
 use serde::Serialize;
 
@@ -30,9 +29,9 @@ use crate::socket::SocketArg;
 pub(crate) struct StatusReport {
     #[serde(flatten)]
     pub(super) status: ClusterStatus,
-    /// The problems; `None` if the daemon is too old to report them.
+    /// The problems.
     #[serde(flatten)]
-    pub(super) health: Option<Health>,
+    health: Health,
     /// What is no problem, but good to know.
     notes: Vec<Problem>,
     /// What is down.
@@ -66,8 +65,9 @@ impl StatusReport {
         }
         let mut report =
             Self::new(recorded, reply, Outline::of(&cib), || evidence::of_cluster(&SocketArg::of(Some(daemon.socket.clone()))));
-        if let (Some(health), Some(socket)) = (&mut report.health, &daemon.named_socket) {
-            health
+        if let Some(socket) = &daemon.named_socket {
+            report
+                .health
                 .problems
                 .iter_mut()
                 .chain(&mut report.notes)
@@ -91,7 +91,7 @@ impl StatusReport {
         }
         let file = if let Source::File(path) = source { Some(path.to_string_lossy()) } else { None };
         verdict.refer_to_explain(file.as_deref(), situation.tool());
-        let report = Self::new(status, Some(to_reply(&verdict)), Outline::of(&cluster.cib), || situation.evidence());
+        let report = Self::new(status, to_reply(&verdict), Outline::of(&cluster.cib), || situation.evidence());
         Ok(Self { saved: Some((source.name(), plan.clone())), ..report })
     }
 
@@ -99,25 +99,24 @@ impl StatusReport {
     pub(crate) fn predicted(situation: &Situation, cib: &Cib) -> Self {
         let (status, mut verdict) = Verdict::with_status(cib, &situation.cluster.settings);
         verdict.drop_remedies();
-        Self::new(status, Some(to_reply(&verdict)), Outline::of(cib), Vec::new)
+        Self::new(status, to_reply(&verdict), Outline::of(cib), Vec::new)
     }
 
     fn new(
         recorded: ClusterStatus,
-        reply: Option<(Health, ReplyDetails)>,
+        (mut health, details): (Health, ReplyDetails),
         outline: Outline,
         evidence: impl FnOnce() -> Vec<Evidence>,
     ) -> Self {
-        let mut verdict = verdict_in(reply.as_ref());
-        let (mut health, details) = reply.unzip();
-        if let Some(health) = health.as_mut().filter(|health| health.local_copy.is_none() && verdict.has_failures()) {
+        let mut verdict = from_reply(&health, &details);
+        if health.local_copy.is_none() && verdict.has_failures() {
             verdict.add_evidence(&evidence());
             health.problems = to_reply(&verdict).0.problems;
         }
         Self {
             status: with_unknown_roles(recorded.clone()),
             health,
-            notes: details.unwrap_or_default().notes,
+            notes: details.notes,
             outage: verdict.outage(&recorded, &outline.groups),
             loads: outline.utilization.loads.clone(),
             saved: None,
@@ -139,7 +138,7 @@ impl StatusReport {
 
     /// Whether the state is only this node's copy, because the coordinator did not answer.
     pub(super) fn is_local_copy(&self) -> bool {
-        self.health.as_ref().is_some_and(|health| health.local_copy.is_some())
+        self.health.local_copy.is_some()
     }
 
     /// Says in one line what is down, and whether all else is well.
@@ -158,7 +157,6 @@ impl StatusReport {
                 (Tone::Bad, "The coordinator (DC) can't be reached at the moment, so this status may be out of date.")
             }
             _ if !self.is_healthy() => (Tone::Bad, "The cluster needs attention."),
-            _ if self.health.is_none() => (Tone::Notable, "This daemon is too old to report problems."),
             (_, TransitionState::Idle) if !offline.is_empty() => {
                 let verb = if offline.len() == 1 { "is" } else { "are" };
                 return (
@@ -186,11 +184,10 @@ impl StatusReport {
 
     /// Formats the problems and notes as text, with an empty line at the end.
     pub(crate) fn problems(&self, palette: Palette) -> String {
-        let Some(health) = &self.health else { return String::new() };
         let notes: String = self.verdict.notes().map(|note| format!("  * {note}\n")).collect();
         let problems = self.verdict.distinct_problems();
         let mut text: String = problems.iter().map(|problem| text(palette, problem, self.socket.as_deref())).collect();
-        if let Some(reason) = &health.local_copy {
+        if let Some(reason) = &self.health.local_copy {
             let problem =
                 format!("there may be other problems: {} only has its local copy of the cluster status", self.status.local_node);
             text += &format!("  * {}\n      why: {reason}\n", palette.paint(Tone::Bad, &problem));
@@ -200,23 +197,18 @@ impl StatusReport {
     }
 }
 
-/// Asks the daemon for problems and notes. Returns `None` if the daemon is too old to report them.
-fn health_over(client: &mut Client) -> Result<Option<(Health, ReplyDetails)>, CommandError> {
-    match client.ask_with(&Request::Health, &RequestOptions::default()) {
-        Ok((Reply::Health(health), details)) => Ok(Some((*health, details))),
-        Ok((other, _)) => Err(unexpected_reply(other)),
-        Err(ClientError::Refused(Refusal::Malformed { .. })) => Ok(None),
-        Err(error) => Err(error.into()),
+/// Asks the daemon for problems and notes.
+fn health_over(client: &mut Client) -> Result<(Health, ReplyDetails), CommandError> {
+    match client.ask_with(&Request::Health, &RequestOptions::default())? {
+        (Reply::Health(health), details) => Ok((*health, details)),
+        (other, _) => Err(unexpected_reply(other)),
     }
-}
-
-fn verdict_in(reply: Option<&(Health, ReplyDetails)>) -> Verdict {
-    reply.map(|(health, details)| from_reply(health, details)).unwrap_or_default()
 }
 
 /// Asks the daemon for its verdict.
 pub(super) fn verdict_over(client: &mut Client) -> Result<Verdict, CommandError> {
-    Ok(verdict_in(health_over(client)?.as_ref()))
+    let (health, details) = health_over(client)?;
+    Ok(from_reply(&health, &details))
 }
 
 /// The socket has the last known role of a resource on a lost node. A script must not take that for the present one.

@@ -18,7 +18,12 @@ const NAMED: usize = 10;
 pub(super) fn refuse_interruptions(daemon: &Daemon, forecast: Option<&Forecast>, named: &[String]) -> Result<(), CommandError> {
     let refusal =
         |reason: String| Err(CommandError::new(exit_status::FAILED, format_args!("nothing was changed, because {reason}")));
-    let Some(forecast) = forecast else { return refusal("the daemon is too old for --no-interruption; update it".to_owned()) };
+    let Some(forecast) = forecast else {
+        return refusal(
+            "--no-interruption needs a forecast, which the daemon gives only to users who may read the whole configuration"
+                .to_owned(),
+        );
+    };
     let (cib, _) = daemon.configuration()?;
     let resources = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
     let named = resources.filter(|resource| resource.id().is_some_and(|id| named.iter().any(|name| name == id)));

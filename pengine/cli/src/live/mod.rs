@@ -2,7 +2,6 @@
 
 mod change;
 mod cib;
-mod compat;
 mod configure;
 pub(super) mod crm_mon;
 mod events;
@@ -37,13 +36,14 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use clap::{Args, Subcommand, ValueEnum};
+use overview::Outline;
+use palette::Palette;
 use pengine::Cib;
 use pengine::cib::EditableCib;
 use pengine_control::{
-    Client, ClientError, ClusterStatus, ExtendedRequest, LONGEST_HOLD_UP, Refusal, Reply, ReplyDetails, Request, RequestOptions,
-    TOO_OLD, Version, exit_status,
+    Client, ClientError, ClusterStatus, LONGEST_HOLD_UP, Refusal, Reply, ReplyDetails, Request, RequestOptions, Version,
+    exit_status,
 };
-use pengine_controller::compat::AskLine;
 use serde::Serialize;
 
 use super::output::{print_note, print_stdout};
@@ -51,8 +51,6 @@ use super::running_cluster::refuse_change_of_copy;
 use super::socket::{REPLY_TIMEOUT, SOCKET_HELP, SocketArg, daemon_socket};
 use super::time::text as format_time;
 use super::{CommandError, status as exit};
-use overview::Outline;
-use palette::Palette;
 
 /// The exit statuses of all these commands, for the help text.
 pub(super) const EXIT_STATUSES: &str = "\
@@ -218,41 +216,6 @@ impl Daemon {
         })
     }
 
-    /// Sends a request that older daemons don't know.
-    fn send_extended(&self, request: &ExtendedRequest, options: &RequestOptions) -> Result<(Reply, ReplyDetails), CommandError> {
-        match request {
-            ExtendedRequest::Refresh { .. } | ExtendedRequest::TryRefresh { .. } => compat::refresh(self, request, options),
-            ExtendedRequest::Configurations | ExtendedRequest::RestartOn { dry_run: true, .. } => {
-                self.send_new(request, false, options)
-            }
-            _ => self.send_new(request, true, options),
-        }
-    }
-
-    /// Sends any request of the core, or its dry run.
-    fn send_ask(&self, line: &AskLine, options: &RequestOptions) -> Result<(Reply, ReplyDetails), CommandError> {
-        self.send_new(line, line.ask.is_change() && !line.dry_run, options)
-    }
-
-    fn send_new(
-        &self,
-        request: &impl Serialize,
-        is_change: bool,
-        options: &RequestOptions,
-    ) -> Result<(Reply, ReplyDetails), CommandError> {
-        let mut client = if is_change { self.connect_to_change()? } else { self.connect_with_timeout()? };
-        client.ask_with(request, options).map_err(|error| match error {
-            ClientError::Refused(Refusal::Malformed { .. }) => CommandError {
-                is_too_old: true,
-                ..CommandError::new(
-                    exit_status::FAILED,
-                    "the running daemon is too old for this command; update pengined, and restart it",
-                )
-            },
-            error => failure_of(is_change, error),
-        })
-    }
-
     /// The CIB, or a section of it, with its version.
     fn cib_text(&self, section: Option<&str>) -> Result<(String, Version), CommandError> {
         match self.ask(&Request::Cib { section: section.map(str::to_owned) })? {
@@ -321,8 +284,7 @@ fn configuration_over(client: &mut Client) -> Result<Cib, CommandError> {
 impl From<ClientError> for CommandError {
     fn from(error: ClientError) -> Self {
         let is_stale = matches!(error, ClientError::Refused(Refusal::Stale { .. }));
-        let is_too_old = matches!(&error, ClientError::Refused(Refusal::Invalid { reason }) if reason.starts_with(TOO_OLD));
-        Self { is_stale, is_too_old, ..Self::new(error.exit_status(), error) }
+        Self { is_stale, ..Self::new(error.exit_status(), error) }
     }
 }
 

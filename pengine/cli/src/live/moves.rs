@@ -14,7 +14,6 @@ use pengine_host::duration::parse_lifetime;
 use super::super::output::print_warning;
 use super::super::{CommandError, real_now, status};
 use super::change::{ChangeArgs, Submission, original_of, repeat_if_stale};
-use super::compat::move_by_edit;
 use super::{Daemon, unexpected_reply};
 
 #[derive(Debug, Args)]
@@ -97,15 +96,12 @@ impl BanArgs {
         if let Some(surprise) = self.lifetime.as_ref().and_then(|lifetime| lifetime.surprise.as_ref()) {
             print_warning(surprise);
         }
-        match self.change.make(daemon, Submission::from(wish.command()).by_ask(Ask::Move(wish.clone()))) {
-            Err(error) if error.is_too_old => move_by_edit(daemon, &self.change, wish),
-            result => result,
-        }
+        self.change.make(daemon, Submission::from(wish.command()).by_ask(Ask::Move(wish.clone())))
     }
 }
 
 /// The CIB with the constraints of a move in it, and the version that it is made from.
-pub(super) fn with_move(daemon: &Daemon, args: &ChangeArgs, wish: &Move) -> Result<(Cib, Version), CommandError> {
+fn with_move(daemon: &Daemon, args: &ChangeArgs, wish: &Move) -> Result<(Cib, Version), CommandError> {
     let (xml, version) = daemon.cib_text(None)?;
     let mut cib = Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
     wish.make(&mut cib, !args.is_forced(), real_now()).map_err(|rejection| ClientError::Refused(rejection.into()))?;

@@ -53,7 +53,7 @@ fn print(state: State, text: &str, data: &str) -> u8 {
 fn state_of(report: &StatusReport) -> State {
     let misses_node = report.status.nodes.iter().any(|node| !node.online && !node.standby && !node.maintenance);
     match () {
-        () if report.is_local_copy() || report.health.is_none() => State::Unknown,
+        () if report.is_local_copy() => State::Unknown,
         () if report.verdict.issues().iter().any(Issue::is_critical) => State::Critical,
         () if misses_node || report.headline().0 == Tone::Bad => State::Warning,
         () => State::Ok,

@@ -7,7 +7,7 @@ use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use pengine::Cib;
 use pengine::record::configured_remotes;
-use pengine_control::{ExtendedRequest, NodeStatus, Reply, RequestOptions, exit_status};
+use pengine_control::{NodeStatus, Reply, Request, RequestOptions, exit_status};
 use pengine_host::pacemaker::Report;
 
 use super::super::socket::SocketArg;
@@ -53,8 +53,7 @@ pub(crate) fn other_inputs(
         return Ok(Some(found));
     }
     // The daemon limits the time for each node, so this needs no timeout.
-    let (reply, details) =
-        daemon.connect()?.ask_with(&ExtendedRequest::InputsOfOthers { since, until }, &RequestOptions::default())?;
+    let (reply, details) = daemon.connect()?.ask_with(&Request::InputsOfOthers { since, until }, &RequestOptions::default())?;
     let Reply::Cib { xml, .. } = reply else { return Err(unexpected_reply(reply)) };
     let remotes = configured_remotes(Cib::parse(xml).map_err(|error| CommandError::new(status::UNREADABLE, error))?.root());
     let is_covered =

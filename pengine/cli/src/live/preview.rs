@@ -1,13 +1,9 @@
 //! Looks at the effect of a configuration change before it is made: new findings, and resources without a node.
 
-use std::collections::BTreeSet;
-
-use pengine::audit::Premises;
 use pengine::check::{self, Finding};
 use pengine::cib::{ElementId, ElementRef};
-use pengine::outcome::{EffectKind, Situation};
-use pengine::record::configured_remotes;
-use pengine::{Cib, Settings, Severity, Snapshot};
+use pengine::outcome::EffectKind;
+use pengine::{Cib, Severity};
 use pengine_control::{
     Change, ClientError, Forecast, NodeChange, Original, Refusal, Reply, Request, RequestOptions, ResourceChange, exit_status,
 };
@@ -32,10 +28,6 @@ pub(super) struct Preview {
 
 impl Preview {
     /// Asks the daemon for a preview. Returns `None` if the daemon refuses: the change itself then fails with the reason.
-    pub(super) fn of(daemon: &Daemon, change: &Change) -> Result<Option<Self>, CommandError> {
-        Self::with(daemon, change, &RequestOptions::default())
-    }
-
     fn with(daemon: &Daemon, change: &Change, options: &RequestOptions) -> Result<Option<Self>, CommandError> {
         let mut client = daemon.connect_with_timeout()?;
         let after = match client.ask_with(&Request::Preview { change: change.clone() }, options) {
@@ -67,55 +59,6 @@ impl Preview {
     pub(super) fn check_agents(&self, daemon: &Daemon, is_forced: bool) -> Result<(), CommandError> {
         self.documents().map_or(Ok(()), |(before, after)| {
             check_agents(&pengine_host::daemon::agents(&daemon.socket), before.root(), after.root(), is_forced, true)
-        })
-    }
-
-    /// The nodes that must be fenced only because of the change.
-    fn newly_unclean(&self) -> Vec<String> {
-        let Some((before, after)) = self.documents() else { return Vec::new() };
-        let settings = Settings { now: real_now(), ..Settings::default() };
-        let nodes = |cib: &Cib, is_unclean: bool| -> BTreeSet<String> {
-            let all = Snapshot::read(cib, &settings).status().nodes.into_iter();
-            // A remote node is connected again instead.
-            let remotes = configured_remotes(cib.root());
-            let members = all.filter(|node| remotes.iter().all(|remote| remote.name != node.name));
-            members.filter(|node| node.unclean == is_unclean).map(|node| node.name).collect()
-        };
-        nodes(&after, true).intersection(&nodes(&before, false)).cloned().collect()
-    }
-
-    /// The lost nodes that the cluster takes for off, only because the change disables fencing.
-    fn given_up(&self) -> Vec<String> {
-        let Some((before, after)) = self.documents() else { return Vec::new() };
-        let settings = Settings { now: real_now(), ..Settings::default() };
-        let mut before = Snapshot::read(&before, &settings);
-        if !before.is_fencing_enabled() || Snapshot::read(&after, &settings).is_fencing_enabled() {
-            return Vec::new();
-        }
-        before.status().nodes.into_iter().filter(|node| node.unclean && !node.online).map(|node| node.name).collect()
-    }
-
-    /// The remote nodes that the cluster connects to only because of the change.
-    fn newly_connected(&self) -> Vec<String> {
-        let Some((before, after)) = self.documents() else { return Vec::new() };
-        let settings = Settings { now: real_now(), ..Settings::default() };
-        let nodes = Snapshot::read(&before, &settings).unconnected_remotes();
-        if nodes.is_empty() || Snapshot::read(&after, &settings).status().maintenance_mode { Vec::new() } else { nodes }
-    }
-
-    /// Whether the change leaves a resource without any node to run on. Only for an older daemon does the command decide that itself.
-    fn strands(&self, resource: &str, forecast: Option<&Forecast>) -> bool {
-        let Some((before, after)) = self.documents() else { return false };
-        let outcome = forecast.filter(|forecast| forecast.outcome.is_some()).map(outcome_of).or_else(|| {
-            let settings = Settings { now: real_now(), ..Settings::default() };
-            let situation = Situation::recorded(before.clone(), settings, Premises::default());
-            situation.difference_to(&situation.with_configuration_of(&after)).ok()
-        });
-        let elements = before.resources().into_iter().flat_map(ElementRef::descendants);
-        let parts = elements.filter(|element| element.id() == Some(resource)).flat_map(ElementRef::descendants);
-        let parts: BTreeSet<&str> = parts.filter_map(ElementRef::id).collect();
-        outcome.is_some_and(|outcome| {
-            !outcome.is_blocked() && !outcome.resources(|kind| kind == EffectKind::Down).is_disjoint(&parts)
         })
     }
 
@@ -171,18 +114,14 @@ pub(super) fn check_edit(
     let preview = match Preview::with(daemon, change, &options)? {
         Some(preview) => preview,
         None if refuses == Refuses::Everything => {
-            match daemon.connect_with_timeout()?.ask_with(&Request::Preview { change: change.clone() }, &options) {
-                // The daemon understands the request, and says what is wrong with the change.
-                Err(error) if !matches!(error, ClientError::Refused(Refusal::Malformed { .. })) => return Err(error.into()),
-                _ => {}
-            }
+            // The daemon says what is wrong with the change.
+            daemon.connect_with_timeout()?.ask_with(&Request::Preview { change: change.clone() }, &options)?;
             let reason = "the daemon can't preview the change, which --strict requires; try without --strict to see what is \
              wrong with the change";
             return Err(CommandError::new(exit_status::FAILED, reason));
         }
         None => return Ok(None),
     };
-    fencing_warning(&preview).iter().for_each(print_warning);
     judge(&preview.new_findings(), refuses).map(|()| Some(preview))
 }
 
@@ -244,52 +183,40 @@ pub(super) fn warning(
     change: &Change,
     forecast: impl Fn() -> Option<Forecast>,
 ) -> Result<Option<String>, CommandError> {
-    Ok(match change {
-        Change::Resource { resource, change: ResourceChange::Move { .. } | ResourceChange::Ban { .. } } => Preview::of(
-            daemon, change,
-        )?
-        .filter(|preview| preview.strands(resource, forecast().as_ref()))
-        .map(|_| {
-            format!(
-                "{resource} can't run on any node after this change; it stays stopped until 'pengine resource clear {resource}', or until a ban with a lifetime ends"
-            )
-        }),
-        Change::Node { change: NodeChange::Maintenance { on: false }, .. }
-        | Change::Resource { change: ResourceChange::Manage, .. } => {
-            Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
+    match change {
+        Change::Resource { resource, change: ResourceChange::Move { .. } | ResourceChange::Ban { .. } } => {
+            let Some(forecast) = forecast() else { return Ok(None) };
+            Ok(strands(daemon, resource, &forecast)?.then(|| {
+                format!(
+                    "{resource} can't run on any node after this change; it stays stopped until 'pengine resource clear {resource}', or until a ban with a lifetime ends"
+                )
+            }))
         }
-        Change::Node { change: NodeChange::Attribute { name, .. }, .. } if name == "maintenance" => {
-            Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
-        }
-        Change::Several { changes, .. }
-            if changes.iter().any(|part| matches!(part, Change::Resource { change: ResourceChange::Manage, .. })) =>
-        {
-            Preview::of(daemon, change)?.as_ref().and_then(fencing_warning)
-        }
-        _ => None,
-    })
+        _ if may_manage_again(change) => Ok(forecast().and_then(|forecast| forecast.hazard)),
+        _ => Ok(None),
+    }
 }
 
-/// Managing the services of a node that has left gets it fenced (NODE-36). Disabling fencing may start its services twice.
-fn fencing_warning(preview: &Preview) -> Option<String> {
-    let nodes = preview.newly_unclean().join(", ");
-    if !nodes.is_empty() {
-        return Some(format!(
-            "this change causes {nodes} to be fenced, because the cluster can't stop the resources there. If pengined is \
-             not running there, start it first to avoid the fencing"
-        ));
+/// Whether a change may end a maintenance, so that its user is asked before it gets a node fenced.
+fn may_manage_again(change: &Change) -> bool {
+    match change {
+        Change::Node { change: NodeChange::Maintenance { on: false }, .. }
+        | Change::Resource { change: ResourceChange::Manage, .. } => true,
+        Change::Node { change: NodeChange::Attribute { name, .. }, .. } => name == "maintenance",
+        Change::Several { changes, .. } => changes.iter().any(may_manage_again),
+        _ => false,
     }
-    let lost = preview.given_up().join(", ");
-    if !lost.is_empty() {
-        return Some(format!(
-            "resources may still be running on {lost}. Without fencing, the cluster starts them on other nodes anyway, which can corrupt their data"
-        ));
+}
+
+/// Whether a part of a resource is down after a change, although nothing blocks the cluster.
+fn strands(daemon: &Daemon, resource: &str, forecast: &Forecast) -> Result<bool, CommandError> {
+    let outcome = outcome_of(forecast);
+    let down = outcome.resources(|kind| kind == EffectKind::Down);
+    if down.is_empty() || outcome.is_blocked() {
+        return Ok(false);
     }
-    let remotes = preview.newly_connected().join(", ");
-    (!remotes.is_empty()).then(|| {
-        format!(
-            "the cluster is not connected to {remotes}. After this change it tries to connect, and fences any remote \
-             node that it can't reach"
-        )
-    })
+    let cib = super::configuration_over(&mut daemon.connect_with_timeout()?)?;
+    let elements = cib.resources().into_iter().flat_map(ElementRef::descendants);
+    let mut parts = elements.filter(|element| element.id() == Some(resource)).flat_map(ElementRef::descendants);
+    Ok(parts.any(|part| part.id().is_some_and(|id| down.contains(id))))
 }

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use clap::{Args, Subcommand};
 use pengine::record::{Parts, configured_remotes};
-use pengine_control::{Change, ExtendedRequest, ResourceChange, exit_status};
+use pengine_control::{Change, ResourceChange, exit_status};
+use pengine_controller::core::Ask;
 
 use super::super::CommandError;
 use super::change::{ChangeArgs, Submission, unused_force};
@@ -200,13 +201,9 @@ impl OnNodeArgs {
         match self.with_node(daemon) {
             (names, None) => self.common.make(daemon, names, &ResourceChange::Restart),
             ([resource], Some(node)) => {
-                let [real, trial] = [false, true].map(|dry_run| ExtendedRequest::RestartOn {
-                    resource: resource.clone(),
-                    node: node.clone(),
-                    dry_run,
-                });
+                let ask = Ask::RestartOn { resource: resource.clone(), node: node.clone() };
                 let goal = Change::Resource { resource: resource.clone(), change: ResourceChange::Restart };
-                self.common.change.make(daemon, Submission::from(goal).by_request(real, trial))
+                self.common.change.make(daemon, Submission::from(goal).by_ask(ask))
             }
             (_, Some(node)) => Err(CommandError::new(
                 exit_status::USAGE,
@@ -237,8 +234,7 @@ impl RefreshArgs {
     fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let (resource, node) = (self.resource.clone(), self.named_node.clone().or_else(|| self.node.clone()));
         let goal = Change::Resource { resource: resource.clone(), change: ResourceChange::Cleanup { node: node.clone() } };
-        let real = ExtendedRequest::Refresh { resource: resource.clone(), node: node.clone() };
-        self.change.make(daemon, Submission::from(goal).by_request(real, ExtendedRequest::TryRefresh { resource, node }))
+        self.change.make(daemon, Submission::from(goal).by_ask(Ask::Refresh { resource, node }))
     }
 }
 

@@ -8,16 +8,16 @@ mod miss;
 
 use std::collections::BTreeSet;
 
+pub use blame::is_same;
+use blame::{Blame, Weight};
+use goal::Goals;
+pub use miss::{Deviation, Miss};
 use pengine::record::is_instance;
 use pengine::wanted::{ConfigurationView, Shortfall, Wanted};
 use pengine::{Cib, Settings, base_name};
 use pengine_control::{Change, ClusterStatus, Failure, Forecast, ResourceChange, StepKind};
 
 use crate::verdict::{Issue, IssueKind, Verdict};
-pub use blame::is_same;
-use blame::{Blame, Weight};
-use goal::Goals;
-pub use miss::{Deviation, Miss};
 
 /// A cluster at one moment.
 #[derive(Debug, Clone, Default)]
@@ -37,7 +37,7 @@ pub struct Expectation {
     old_failures: Vec<Failure>,
     /// The cluster forgets these when their resources have started again.
     failed_migrations: Vec<Failure>,
-    /// An older daemon makes none.
+    /// A user who may not read the whole configuration gets none.
     forecast: Option<Forecast>,
     /// The resources and constraints that the command names.
     named: Vec<String>,

@@ -3,7 +3,7 @@ use pengine_control::{Health, Problem, ProblemKind, ReplyDetails, ResourceStatus
 
 use super::*;
 use crate::verdict::IssueKind;
-use crate::verdict::compat::from_reply;
+use crate::verdict::reply::from_reply;
 
 fn problem(kind: ProblemKind, text: &str, remedy: &str) -> Problem {
     Problem { kind, subject: "web".to_owned(), text: text.to_owned(), cause: String::new(), remedy: remedy.to_owned() }
@@ -44,7 +44,8 @@ fn succeeds(expectation: &Expectation, after: State, role: &str, constraint: &st
 
 fn is_carried_out(change: ResourceChange, steps: Vec<Step>, before: State, after: State) -> bool {
     let role = if change == ResourceChange::Stop { "Stopped" } else { "Started" };
-    let forecast = Forecast::new(steps, after.1.clone(), Vec::new());
+    let mut forecast = crate::forecast::of_actions(steps);
+    forecast.problems.clone_from(&after.1);
     let change = Change::Resource { resource: "web".to_owned(), change };
     succeeds(&Expectation::new(change, observation(before), Some(&forecast)), after, role, "")
 }

@@ -64,7 +64,13 @@ impl Controller {
         let (document, begin) = (Document::new(cib)?, Clock::starting_at(now).now());
         let watchdogs = super::for_scenarios::simulated_watchdogs(&document, nodes, begin.epoch_s);
         let has_watchdogs = !watchdogs.is_empty();
-        let mut core = Core::resume(settings, document, ResumeState { watchdogs, ..ResumeState::default() }, begin);
+        let mut core = Core::take_over(
+            settings,
+            document,
+            ResumeState { watchdogs, ..ResumeState::default() },
+            crate::core::Takeover::default(),
+            begin,
+        );
         // As in scenarios, two nodes have corosync's `two_node`, which rules watchdogs out.
         if has_watchdogs {
             core.set_corosync(CorosyncState { has_exclusive_quorum: nodes.len() != 2, ..CorosyncState::default() });

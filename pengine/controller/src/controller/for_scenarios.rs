@@ -27,7 +27,13 @@ impl Controller {
         let begin = Clock::starting_at(now).now();
         let document = Document::new(cib).map_err(Error::refused)?;
         let watchdogs = simulated_watchdogs(&document, nodes, begin.epoch_s);
-        let mut core = Core::resume(on_no_node(), document, ResumeState { watchdogs, ..ResumeState::default() }, begin);
+        let mut core = Core::take_over(
+            on_no_node(),
+            document,
+            ResumeState { watchdogs, ..ResumeState::default() },
+            crate::core::Takeover::default(),
+            begin,
+        );
         core.set_corosync(CorosyncState { has_exclusive_quorum, ..CorosyncState::default() });
         let mut controller = Self::with_core(core, now);
         controller.state.clients.keep_messages();

@@ -124,13 +124,10 @@ impl AgentCall {
     /// The parameter of an `on` action that follows an `off` in the same attempt.
     pub const AFTER_OFF: &'static str = "CRM_meta_after_off";
     /// The parameter of a call that only finds out whether a node is still unfenced.
-    #[doc(hidden)]
     pub const INQUIRY: &'static str = "CRM_meta_inquiry";
     /// The caller's own name for a storage device, if the target may have cut the caller off first.
-    #[doc(hidden)]
     pub const OWN_PORT: &'static str = "CRM_meta_own_port";
     /// The parameter of a call with [`Self::OWN_PORT`] whose caller has waited, and so has let the target act first.
-    #[doc(hidden)]
     pub const HAS_WAITED: &'static str = "CRM_meta_has_waited";
     /// The parameter with the timeout of a fence action in milliseconds, if the device has no timeout of its own.
     pub const TIMEOUT: &'static str = "CRM_meta_timeout";

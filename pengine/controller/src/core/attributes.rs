@@ -129,7 +129,7 @@ pub(super) fn attribute_names<'c>(context: &'c Context, node: &str) -> impl Iter
     transient_attributes(context.document.cib(), node).map(|(name, _)| name).chain(hidden.map(|(name, _)| name.as_str()))
 }
 
-fn transient_attribute<'c>(cib: &'c Cib, node: &str, name: &str) -> Option<&'c str> {
+pub(super) fn transient_attribute<'c>(cib: &'c Cib, node: &str, name: &str) -> Option<&'c str> {
     transient_attributes(cib, node).find(|(known, _)| *known == name).map(|(_, value)| value)
 }
 

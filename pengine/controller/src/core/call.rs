@@ -124,6 +124,9 @@ pub struct Terms {
     /// What a new configuration was made from. With it, the change may be applied to a later version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub original: Option<Box<Original>>,
+    /// The node that receives a query for the whole CIB may answer it from its own copy.
+    #[serde(skip)]
+    pub takes_copy: bool,
 }
 
 impl Terms {
@@ -150,7 +153,7 @@ pub enum OnStuckRemoval {
 pub struct Caller {
     /// The user, if access control lists may limit them.
     pub limited: Option<Requester>,
-    /// The user and the program. None for the daemon itself, and if an older one has sent the request.
+    /// The user and the program. None for the daemon itself.
     pub author: Option<Author>,
     /// The node that received the request. None if it is the one that decides.
     pub node: Option<String>,
@@ -160,6 +163,9 @@ pub struct Caller {
     /// The caller may only try changes, and gets no secrets. The list has the parameters that agents mark as private.
     #[serde(skip)]
     pub masked: Option<Vec<String>>,
+    /// The caller may only read, so the node that has received the request masks the secrets in the answer.
+    #[serde(skip)]
+    pub is_reader: bool,
 }
 
 /// The user and the program that request something, for the record of the last change in the configuration.
@@ -176,8 +182,6 @@ pub struct Author {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Address {
     pub request: RequestId,
-    /// The receiver understands the details of a reply.
-    pub takes_details: bool,
 }
 
 /// The answer to a [`Call`].
@@ -277,10 +281,9 @@ impl Author {
 }
 
 impl Address {
-    /// The address of a receiver that wants no details.
     #[must_use]
     pub fn of(request: RequestId) -> Self {
-        Self { request, takes_details: false }
+        Self { request }
     }
 }
 

@@ -146,7 +146,6 @@ impl Context {
             return;
         }
         self.document.apply(&change);
-        super::members::older_nodes::follow_state_change(self, &change);
         self.emit(CoreOutput::StateChanged(Box::new(change)));
     }
 

@@ -1,15 +1,14 @@
 //! The CIB and its versions. A change of the configuration takes effect when it is saved, a change of the state at once.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
-use pengine::TextPart;
 pub use pengine::base_name;
 use pengine::cib::{ElementRef, Escaped, TimeZone, is_true, write_xml};
 use pengine::record::{
     ConfiguredRemote, StatusSection, TicketStates, configured_remotes, guest_of, is_instance, is_made_for, ticket_states,
 };
-use pengine::{Cib, CibError, Planner, Schedule, Settings};
+use pengine::{Cib, CibError, Planner, Schedule, Settings, TextPart};
 use pengine_control::Version;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
@@ -141,7 +140,11 @@ impl Document {
     }
 
     /// A document with these node states and an empty configuration.
-    pub(super) fn of_states(states: &[String]) -> Result<Self, CibError> {
+    ///
+    /// # Errors
+    ///
+    /// A state can't be parsed.
+    pub fn of_states(states: &[String]) -> Result<Self, CibError> {
         let empty = r#"<cib validate-with="pacemaker-4.0"><configuration><crm_config/><nodes/><resources/><constraints/></configuration></cib>"#;
         Self::assemble(empty, states)
     }
@@ -180,7 +183,6 @@ impl Document {
     }
 
     /// Whether any resource may migrate live, under any rule.
-    #[doc(hidden)]
     #[must_use]
     pub fn allows_migration(&self) -> bool {
         *self.allows_migration.get_or_init(|| {
@@ -232,17 +234,9 @@ impl Document {
     /// The state of a node with only the histories that lock a resource to it, as text. None if it has no such history.
     pub fn locks_of(&self, node: &str) -> Option<String> {
         let state = node_state(&self.cib, node)?;
-        self.state_at_start(state.attr("uname")?, state.id()?, &BTreeMap::new())
-    }
-
-    /// The same with further histories, which are given as text by their ids.
-    pub(super) fn state_at_start(&self, node: &str, id: &str, kept: &BTreeMap<String, String>) -> Option<String> {
-        let is_lock = |history: &ElementRef<'_>| {
-            history.attr(SHUTDOWN_LOCK).is_some() && history.id().is_none_or(|instance| !kept.contains_key(instance))
-        };
-        let locks = node_state(&self.cib, node).into_iter().flat_map(histories_in).filter(is_lock).map(write_xml);
-        let histories: String = locks.chain(kept.values().cloned()).collect();
-        let (id, name) = (Escaped(id), Escaped(node));
+        let histories: String =
+            histories_in(state).filter(|history| history.attr(SHUTDOWN_LOCK).is_some()).map(write_xml).collect();
+        let (id, name) = (Escaped(state.id()?), Escaped(state.attr("uname")?));
         let list = format!(r#"<lrm id="{id}"><lrm_resources>{histories}</lrm_resources></lrm>"#);
         (!histories.is_empty()).then(|| format!(r#"<node_state id="{id}" uname="{name}">{list}</node_state>"#))
     }
@@ -499,7 +493,6 @@ impl Draft {
     }
 
     /// Whether the daemon has made it by itself.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_automatic(&self) -> bool {
         let [.., client, user] = LAST_CHANGE.map(|name| self.cib.root().attr(name));

@@ -21,7 +21,6 @@ impl Core {
     }
 
     /// What holds once no input is queued. An embedded controller needs several inputs to follow the loss of a node.
-    #[doc(hidden)]
     pub fn check_invariants_at_rest(&self) {
         let context = &self.context;
         if !cfg!(debug_assertions) || context.members.online().members.is_empty() {

@@ -1,8 +1,6 @@
 //! Keeps the inputs of decisions. Each request of a person is in an input of its own, also if no action follows from it. Each failure,
 //! fencing and departure of a node is in one, too, and so is the state in which the cluster comes to rest after that.
 
-use std::collections::BTreeSet;
-
 use pengine::Cib;
 use pengine::careful::Policy;
 use pengine::history::{LogEntry, Requested};
@@ -75,25 +73,17 @@ impl Journal {
     }
 }
 
-/// Why a plan is cut down to some probes.
-#[derive(Debug, Default)]
-pub(super) struct Probing {
-    /// The nodes whose daemons are back.
-    pub(super) returned: BTreeSet<String>,
-    /// The states of connected remote nodes are unknown.
-    pub(super) remotes: bool,
-}
-
-/// Keeps the document that a decision was made from. That is the core's own, unless there is a changed one.
-pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option<&Cib>, probing: &Probing) {
+/// Keeps the document that a decision was made from. That is the core's own, unless there is a changed one. `probes_remotes`: the plan
+/// is cut down to some probes, because the states of connected remote nodes are unknown.
+pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option<&Cib>, probes_remotes: bool) {
     if context.journal.is_off {
         return;
     }
     context.journal.has_open_plan = transition != NO_TRANSITION;
     let mut attributes = context.journal.take_attributes(context.document.version());
-    let crashed: Vec<&str> = awaited_daemons(context).into_keys().chain(probing.returned.iter().map(String::as_str)).collect();
+    let crashed: Vec<&str> = awaited_daemons(context).into_keys().collect();
     attributes.extend((!crashed.is_empty()).then(|| (Requested::CRASHED_DAEMONS, crashed.join(" "))));
-    attributes.extend(probing.remotes.then(|| (Requested::PROBING_REMOTES, "true".to_owned())));
+    attributes.extend(probes_remotes.then(|| (Requested::PROBING_REMOTES, "true".to_owned())));
     let id = (transition != NO_TRANSITION).then(|| LogEntry::transition_id(&context.settings.run_id, transition));
     attributes.push((Requested::TRANSITION, id.unwrap_or_default()));
     let parts = match changed {
@@ -106,14 +96,14 @@ pub(super) fn keep_input(context: &mut Context, transition: u32, changed: Option
 /// Keeps what became of the last plan, unless an input shows that already. A cleanup is about to erase it, or it was a recovery.
 pub(super) fn record_outcome(context: &mut Context) {
     if context.journal.has_open_plan {
-        keep_input(context, NO_TRANSITION, None, &Probing::default());
+        keep_input(context, NO_TRANSITION, None, false);
     }
 }
 
 /// The cluster begins to wait for a daemon. If that returns in time, no later input shows its crash.
 pub(super) fn record_crash(context: &mut Context) {
     if !awaited_daemons(context).is_empty() {
-        keep_input(context, NO_TRANSITION, None, &Probing::default());
+        keep_input(context, NO_TRANSITION, None, false);
         context.journal.note_event();
     }
 }
@@ -129,7 +119,7 @@ pub(super) fn record_rest(context: &mut Context) {
 pub(super) fn record_state_before(context: &mut Context, by: &Caller) {
     let has_unrecorded_change = context.journal.last != Some(Version { num_updates: 0, ..context.document.version() });
     if context.journal.is_waiting() || by.author.is_some() && has_unrecorded_change {
-        keep_input(context, NO_TRANSITION, None, &Probing::default());
+        keep_input(context, NO_TRANSITION, None, false);
     }
 }
 

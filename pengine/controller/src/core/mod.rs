@@ -61,12 +61,6 @@ mod urgency;
 
 use std::collections::BTreeMap;
 
-use pengine::cib::TimeZone;
-use pengine::record::TicketStates;
-use pengine::{Cib, CibError};
-use serde::{Deserialize, Serialize};
-
-pub use crate::verdict::version_of;
 pub use acl::{Requester, are_enabled as acls_are_enabled, has_digests, may_follow, may_only_read};
 pub use action_logger::ActionLogger;
 pub use agent::*;
@@ -82,28 +76,36 @@ pub use command::{Command, Digests, Extension, ReportSource, Work, WorkerReport}
 pub use configurator::SaveDemand;
 pub use configurator::guard::Checks;
 pub use configurator::own_settings::has_no_use_for_fencing;
+use configurator::{Configurator, ConfiguratorInput};
+use context::{Context, Signal, Situation};
 pub use corosync::{CorosyncState, HEARTBEAT_MS};
 pub(crate) use document::configuration_text;
 pub use document::{DAEMON, Document, Draft, Primitives, base_name, section};
 pub use event::*;
+use executor::{Executor, ExecutorInput};
 pub use fencing::reset_times::SbdTimes;
 pub(crate) use fencing::split_fencing_key;
 pub use fencing::{ASK_AUTOMATIC, Banishment, HISTORY_SECTION, IS_AUTOMATIC, WATCHDOG_AGENT, lists, watchdog_problem};
+use fencing::{Fencer, FencerInput};
 pub use journal::NO_TRANSITION;
 pub(crate) use known_nodes::configured_nodes;
 pub use known_nodes::{NodeList, TO_BE_REMOVED};
 pub use members::continuation::Continuation;
 pub use members::memo::{LastCopy, NodeMemo, NodeNote};
-pub use members::older_nodes::OlderMemo;
+pub use members::planned_restart::{PLANNED_RESTART, PauseObstacle};
 pub(crate) use members::work_memo::Monitor;
 pub use members::work_memo::{WorkMemo, WorkNote};
 pub use obstacles::{Obstacle, WatchdogFlaw, obstacles};
 pub use operation::{Operation, RecurringKey};
 pub use option::{ClusterOption, use_old_option_names};
+use overview::Overview;
 pub use overview::metric_family::{MetricFamily, metric};
 pub use overview::survey::Survey;
 pub use overview::troubles::{Course, Trouble};
 pub use own_schema::{own_schema, parse_noting_schema, set_own_schema, with_own_schema};
+use pengine::cib::TimeZone;
+use pengine::record::TicketStates;
+use pengine::{Cib, CibError};
 pub use process_exit::{ExitKind, ProcessExit};
 pub use recording::execution_status;
 pub(crate) use recording::reason_of;
@@ -114,25 +116,21 @@ pub use remotes::fenced_elsewhere::FencedRemote;
 pub use remotes::planning::FORMER_REMOTES;
 pub use remotes::state::{RemoteState, has_remote_states};
 pub use restarted_primaries::follower_of_restarted_primary;
+use serde::{Deserialize, Serialize};
 pub use settings::{ResumeState, Settings};
 pub(crate) use shared::DueRestart;
-pub use shared::Progress;
-pub use shared::{FencingChange, JoinedDaemon, ReportCount, SharedChange, SharedState, Successions};
+pub use shared::{FencingChange, JoinedDaemon, Progress, ReportCount, SharedChange, SharedState, Successions};
 pub(crate) use started::StartedInstances;
 pub use started::{InstanceChange, StartedInstance};
 pub use state_change::{RecordedResult, StateChange};
 pub use status_change::name_in_state;
-pub use step::{Step, TransitionInput};
+pub use step::TransitionInput;
 pub use takeover::{Continuity, NodeDetails, StartState, Takeover};
 pub use tickets::Tickets;
 pub use unsupported::unsupported as unsupported_resources;
 pub use urgency::Urgency;
 
-use configurator::{Configurator, ConfiguratorInput};
-use context::{Context, Signal, Situation};
-use executor::{Executor, ExecutorInput};
-use fencing::{Fencer, FencerInput};
-use overview::Overview;
+pub use crate::verdict::version_of;
 
 /// Transient attributes of a node, by name. They last until the node restarts.
 pub type Attributes = BTreeMap<String, String>;
@@ -153,16 +151,10 @@ impl Core {
     ///
     /// The configuration can't be parsed again. This doesn't happen with one that was parsed before.
     pub fn new(settings: Settings, cib: &Cib, now: Now) -> Result<Self, CibError> {
-        Ok(Self::resume(settings, Document::new(cib)?, ResumeState::default(), now))
+        Ok(Self::take_over(settings, Document::new(cib)?, ResumeState::default(), Takeover::default(), now))
     }
 
-    /// Creates a core that continues with a document. It decides when all earlier commands have ended.
-    #[must_use]
-    pub fn resume(settings: Settings, document: Document, resume_state: ResumeState, now: Now) -> Self {
-        Self::take_over(settings, document, resume_state, Takeover::default(), now)
-    }
-
-    /// Like [`Core::resume`], with the state that all nodes have.
+    /// Creates a core that continues with a document and the state that all nodes have. It decides when all earlier commands have ended.
     pub fn take_over(settings: Settings, document: Document, resume_state: ResumeState, takeover: Takeover, now: Now) -> Self {
         let transitions = resume_state.transitions;
         let context = Context::new(settings, document, resume_state, takeover, now);
@@ -177,14 +169,12 @@ impl Core {
     }
 
     /// The state that all nodes have beside the document.
-    #[doc(hidden)]
     #[must_use]
     pub fn shared(&self) -> &SharedState {
         &self.context.shared
     }
 
     /// The values of a private attribute, by node.
-    #[doc(hidden)]
     #[must_use]
     pub fn private_values(&self, name: &str) -> BTreeMap<String, String> {
         let values = self.context.shared.attributes.get(name).into_iter().flat_map(|attribute| &attribute.hidden);
@@ -192,14 +182,12 @@ impl Core {
     }
 
     /// The metrics of each node, resource and problem. They are no part of the answer to [`Ask::Metrics`], which travels to all nodes.
-    #[doc(hidden)]
     #[must_use]
     pub fn labelled_metrics(&self) -> String {
         self.overview().labelled_metrics()
     }
 
     /// What is wrong with the cluster now.
-    #[doc(hidden)]
     #[must_use]
     pub fn survey(&self, evidence: &[pengine_control::Evidence]) -> Survey {
         self.overview().survey(evidence)
@@ -252,21 +240,18 @@ impl Core {
     }
 
     /// The version of the configuration that is being saved.
-    #[doc(hidden)]
     #[must_use]
     pub fn saving(&self) -> Option<pengine_control::Version> {
         self.configurator.saving()
     }
 
     /// Whether that must not wait long for a disk.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_save_urgent(&self) -> bool {
         self.configurator.is_save_urgent(&self.context)
     }
 
     /// Whether an operation has been commanded, and has not ended.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_open_operations(&self) -> bool {
         self.context.commands.operations().next().is_some()

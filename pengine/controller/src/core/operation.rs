@@ -227,6 +227,13 @@ impl Operation {
         self.meta("CRM_meta_role")
     }
 
+    /// The operation for an action that a test has written down.
+    #[cfg(test)]
+    pub(super) fn of(action: &pengine::transition::GraphAction, transition: u32, owner: &str) -> Option<Self> {
+        let synapse = pengine::transition::Synapse { priority: 0, action: action.clone(), inputs: Vec::new() };
+        Self::of_step(&PlanStep::of(synapse, &pengine::transition::Transition::default()), transition, owner)
+    }
+
     /// The operation for a step of a transition. None if the step calls no agent.
     pub(crate) fn of_step(step: &PlanStep, transition: u32, owner: &str) -> Option<Self> {
         let (call, (resource, node)) = (step.call().filter(|call| !call.class.is_empty())?, step.place()?);

@@ -31,7 +31,7 @@ impl ExitKind {
         }
     }
 
-    /// The kind with this name. The remote daemon of 0.1.1 sends none.
+    /// The kind with this name.
     #[must_use]
     pub fn from_name(name: Option<&str>) -> Self {
         [Self::Crash, Self::Clean].into_iter().find(|kind| Some(kind.name()) == name).unwrap_or(Self::Unknown)

@@ -6,6 +6,7 @@ use pengine::Cib;
 use pengine::agent::{Activity, Reply};
 use pengine::record::ParameterDigest;
 use pengine::transition::Work;
+use pengine::wanted::Shortfall;
 
 use super::attributes::update_attribute;
 use super::calls::answer_unrehearsed;
@@ -20,7 +21,6 @@ use super::{
 };
 use crate::rejection::Rejection;
 use crate::verdict::hindrance_text;
-use pengine::wanted::Shortfall;
 
 /// How often time passes at most. Each time, the core has waited for a decision, a delay or a pause.
 const MAX_WAITS: usize = 200;
@@ -28,7 +28,7 @@ const MAX_WAITS: usize = 200;
 /// before it ends.
 const CONNECTING_MS: u64 = 5_000;
 /// No real request has this number.
-const OWN: Address = Address { request: RequestId(u64::MAX), takes_details: false };
+const OWN: Address = Address { request: RequestId(u64::MAX) };
 
 /// A copy of a core, and the machines that it commands.
 #[derive(Debug)]

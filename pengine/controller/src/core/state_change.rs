@@ -140,7 +140,7 @@ impl StateChange {
             Self::FailuresForgotten { resource, node } => forget_failures(section, resource, node.as_deref()),
             Self::Attribute { node, name, value } => {
                 let Ok(state) = section.node_state(node, None) else { return };
-                // A coordinator of version 0.1.0 sends any character. The attribute must keep its name when the document is parsed again.
+                // A saved controller of version 0.1.0 may have any character. The attribute must keep its name when the document is parsed again.
                 let name = as_stored(name);
                 match value {
                     Some(value) => section.set_transient_attribute(state, &name, &as_stored(value)),

@@ -1,5 +1,5 @@
-//! Changes of the state that [`StateChange`](super::StateChange) can't hold, because programs and older nodes know all its
-//! variants.
+//! Changes of the state that [`StateChange`](super::StateChange) doesn't hold. Both are in messages, memos and saved controllers, so
+//! neither can take over the variants of the other.
 
 use pengine::Cib;
 use pengine::agent::NOT_RUNNING;
@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 use super::Operation;
 use super::recording::ORIGIN;
 use super::remotes::state::RemoteChange;
-use super::shared::KeptFailure;
 
 /// The attribute of the root element that says that the partition had quorum and lost it (CIB-95).
 pub(super) const QUORUM_PANIC: &str = "no-quorum-panic";
@@ -27,10 +26,9 @@ pub enum StatusChange {
     /// The last result of a resource on a node was a demotion, and counts as a start. The scheduler compares only the
     /// parameters of the latter.
     DemotionAsStart { node: String, resource: String },
-    /// A failure from before the crash of a daemon joins the result of the first probe after it. Only nodes that wait for crashed
-    /// daemons can read this (NODE-53).
-    FailureRestored { node: String, resource: String, failure: KeptFailure },
-    /// A node is lost, and keeps its attributes for its next daemon. Nodes before version 0.1.3 can't read this.
+    /// Only a memo of 0.1.3 can have this, if its node has run beside an earlier release. It has no effect.
+    FailureRestored {},
+    /// A node is lost, and keeps its attributes for its next daemon.
     DaemonLost { node: String },
     /// Corosync counts a node since this time, and its daemon has not joined. Without a time, corosync counts it no longer.
     NodePending {
@@ -71,7 +69,7 @@ impl StatusChange {
                     set(cib, entry, "operation_key", Some(&format!("{resource}_start_0")));
                 }
             }
-            Self::FailureRestored { node, resource, failure } => restore_failure(cib, node, resource, failure),
+            Self::FailureRestored {} => {}
             Self::DaemonLost { node } => {
                 let state = node_state(cib, node).map(ElementRef::element_id);
                 let mut section = StatusSection::new(cib, false);
@@ -104,19 +102,6 @@ pub(super) fn set(cib: &mut Cib, element: ElementId, name: &str, value: Option<&
         Some(value) => cib.tree_mut().set(element, name, value),
         None => cib.tree_mut().unset(element, name),
     }
-}
-
-fn restore_failure(cib: &mut Cib, node: &str, resource: &str, failure: &KeptFailure) {
-    if node_state(cib, node).is_none() {
-        return;
-    }
-    let mut section = StatusSection::new(cib, false);
-    let state = section.node_state(node, None).ok();
-    if let Some(history) = state.and_then(|state| section.find_history(state, resource, None)) {
-        let entry: Vec<_> = failure.entry.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-        section.restore_failure(history, &entry, failure.is_newest);
-    }
-    section.finish();
 }
 
 /// The states of all nodes.

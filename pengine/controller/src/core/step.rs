@@ -1,4 +1,4 @@
-//! What follows from one event.
+//! The input of a transition.
 
 use pengine::TextPart;
 
@@ -16,21 +16,5 @@ impl TransitionInput {
     #[must_use]
     pub fn xml(&self) -> String {
         self.parts.iter().map(TextPart::as_str).collect()
-    }
-}
-
-/// What follows from one event.
-#[derive(Debug)]
-pub struct Step<E> {
-    /// The effects in the order in which they must be carried out.
-    pub effects: Vec<E>,
-    /// The inputs to keep.
-    pub inputs: Vec<TransitionInput>,
-}
-
-impl<E> Step<E> {
-    /// The effects, with one more for each input. That copies the whole document.
-    pub fn into_effects(self, archive: impl Fn(u32, String) -> E) -> Vec<E> {
-        self.inputs.iter().map(|input| archive(input.transition, input.xml())).chain(self.effects).collect()
     }
 }

@@ -4,22 +4,17 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::shared::KeptState;
 use super::{CorosyncState, SbdTimes, SharedState};
 
 /// What a new coordinator takes over.
 #[derive(Debug, Default)]
 pub struct Takeover {
     pub shared: SharedState,
-    /// What the online nodes have said about themselves, by name. Nodes before version 5 of the protocol say nothing.
+    /// What the online nodes have said about themselves, by name.
     pub nodes: BTreeMap<String, NodeDetails>,
     /// None if there is no corosync.
     pub corosync: Option<CorosyncState>,
-    /// Some nodes are too old to remove the entry of a pending operation when its result comes.
-    pub keeps_pending_entries: bool,
-    /// All nodes, also those that have just gone, know the wait for a crashed daemon (NODE-53).
-    pub awaits_daemons: bool,
-    /// Some nodes are too old to run remote nodes, or were built without them.
+    /// Some nodes were built without remote nodes.
     pub lacks_remotes: bool,
     /// Since when none of the nodes has been in contact with any other node, in milliseconds. None if that is unknown.
     pub last_contact_ms: Option<u64>,
@@ -49,9 +44,6 @@ pub struct NodeDetails {
     pub start_state: Option<StartState>,
     /// Why it could not save the last configuration.
     pub disk_error: Option<String>,
-    /// What its last daemon had noted before it crashed, until the node has that again.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub kept: Option<KeptState>,
     /// The timeouts of its sbd, if that has disks and they could be read.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sbd_times: Option<SbdTimes>,

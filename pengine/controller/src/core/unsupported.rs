@@ -1,8 +1,7 @@
-//! Resources that a cluster can't run while one of its daemons is too old for remote nodes, or was built without them.
+//! Resources that a cluster can't run while one of its daemons was built without remote nodes.
 //!
 //! They are left alone. Resources that depend on them wait, as for any resource that doesn't run. Everything else works.
 
-use std::collections::BTreeSet;
 use std::fmt;
 
 use pengine::Cib;
@@ -63,13 +62,11 @@ impl fmt::Display for Unsupported {
 #[must_use]
 pub fn unsupported(cib: &Cib) -> Vec<Unsupported> {
     let elements = || cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-    let templates = elements().filter(|element| element.name() == "template" && is_guest(*element));
-    let guest_templates: BTreeSet<&str> = templates.filter_map(ElementRef::id).collect();
     let kind = |element: ElementRef<'_>| match element.name() {
         "bundle" => Some(Kind::Bundle),
         "primitive" if is_remote_connection(element) => Some(Kind::RemoteNode),
         "primitive" if is_guest(element) => Some(Kind::Guest),
-        "primitive" if element.attr("template").is_some_and(|id| guest_templates.contains(id)) => Some(Kind::Guest),
+        "primitive" if pengine::cib::ConfiguredResource::of(element).template().is_some_and(is_guest) => Some(Kind::Guest),
         _ => None,
     };
     elements().filter_map(|element| Some(Unsupported { resource: element.id()?.to_owned(), kind: kind(element)? })).collect()

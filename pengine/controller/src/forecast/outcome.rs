@@ -49,7 +49,7 @@ pub fn of_prediction(prediction: &Prediction) -> Forecast {
         let source = prediction.steps.iter().skip(at).find(|later| later.act == Act::Stop && later.subject == step.subject);
         Some(Step::new(kind, resource, &source.unwrap_or(step).node).to(&step.node))
     };
-    let mut forecast = Forecast::new(prediction.steps.iter().enumerate().filter_map(action).collect(), Vec::new(), Vec::new());
+    let mut forecast = super::of_actions(prediction.steps.iter().enumerate().filter_map(action).collect());
     set_outcome(&mut forecast, &prediction.outcome);
     forecast
 }

@@ -223,7 +223,7 @@ mod tests {
     #[test]
     fn a_move_to_an_unconnected_remote_node_has_its_condition() {
         let steps = [Step::new(StepKind::Stop, Some("worker"), "n1"), Step::new(StepKind::Start, Some("worker"), "far")];
-        let mut forecast = Forecast::new(steps.into(), Vec::new(), Vec::new());
+        let mut forecast = crate::forecast::of_actions(steps.into());
         assert_eq!(effect_text(&forecast), "worker moves from n1 to far.");
         forecast.awaited_remotes.push("far".to_owned());
         assert_eq!(
@@ -237,7 +237,7 @@ mod tests {
     #[test]
     fn a_change_takes_no_credit_for_actions_that_are_under_way() {
         let steps = ["web", "mail"].map(|id| Step::new(StepKind::Start, Some(id), "n1"));
-        let mut forecast = Forecast::new(steps.into(), Vec::new(), Vec::new());
+        let mut forecast = crate::forecast::of_actions(steps.into());
         forecast.under_way.push("web".to_owned());
         assert_eq!(effect_text(&forecast), "mail starts on n1.");
         forecast.under_way.push("mail".to_owned());
@@ -247,7 +247,7 @@ mod tests {
     #[test]
     fn the_outcome_names_no_promotion_that_went_to_another_node() {
         let steps = [StepKind::Start, StepKind::Promote].map(|action| Step::new(action, Some("db"), "n1"));
-        let forecast = Forecast::new(steps.into(), Vec::new(), Vec::new());
+        let forecast = crate::forecast::of_actions(steps.into());
         let text = |role: Role| {
             let db = ResourceStatus {
                 id: "db:0".to_owned(),

@@ -4,7 +4,6 @@
 
 mod absent_remotes;
 mod bans;
-pub mod compat;
 mod doubts;
 mod evidence;
 mod failures;
@@ -16,16 +15,13 @@ mod outage;
 mod pauses;
 mod remedy;
 mod replicas;
+pub mod reply;
 mod saved;
 mod set_aside;
 mod status;
 mod text;
 
 use std::collections::BTreeSet;
-
-use pengine::outcome::MissingVotes;
-use pengine::wanted::{Hindrance, Shortfall, Wanted};
-use serde::{Deserialize, Serialize};
 
 pub(crate) use doubts::maintenance_after_damage;
 pub use doubts::{AFTER_DAMAGE, UNACKNOWLEDGED, is_after_damage};
@@ -34,7 +30,10 @@ pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub(crate) use of_cib::Reading;
 pub use pauses::{ROLL, rolled_nodes};
+use pengine::outcome::MissingVotes;
+use pengine::wanted::{Hindrance, Shortfall, Wanted};
 pub use remedy::{Remedy, TERMINATE};
+use serde::{Deserialize, Serialize};
 pub use set_aside::SET_ASIDE;
 pub(crate) use status::{VERSION, pending_word};
 pub use status::{status_of, version_of};

@@ -8,7 +8,6 @@ use crate::core::{CallId, Command, Document, Monitor, Now, Operation, ReportSour
 /// Each daemon numbers its reports from the next multiple of this, because the memo doesn't have all reports of the last one.
 const REPORTS_OF_A_DAEMON: u64 = 1 << 40;
 
-#[doc(hidden)]
 impl Worker {
     /// All that the next daemon would have to continue.
     #[must_use]

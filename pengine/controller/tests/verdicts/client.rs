@@ -6,19 +6,18 @@ use pengine::Cib;
 use pengine::cib::EditableCib;
 use pengine::crm_language::{self, LoadMode, LoadOptions};
 use pengine_control::{
-    Aim, Change, CibChange, ClusterStatus, Forecast, Health, Lifetime, NodeChange, Problem, ProblemKind, Reply, ReplyDetails,
-    Request, RequestOptions, ResourceChange, StepKind, TicketChange, TransitionState,
+    Aim, Change, CibChange, ClusterStatus, Forecast, Health, Lifetime, NodeChange, Problem, ProblemKind, Reply, Request,
+    RequestOptions, ResourceChange, Response, StepKind, TicketChange, TransitionState,
 };
-use pengine_controller::compat::{RequestDetails, RequestSource, call_of, line_of_reply, reply_for};
 use pengine_controller::completion::{Expectation, Observation};
-use pengine_controller::core::{RequestId, Settings};
-use pengine_controller::verdict::compat::from_reply;
+use pengine_controller::core::{Address, Call, RequestId, Settings};
+use pengine_controller::verdict::reply::from_reply;
 use pengine_controller::{Controller, Message, Time};
+use pengine_test_world::World;
 
 use super::layout::{DEFAULTS, Layout, OPTIONS, Primitive, TICKET};
 use super::site::Place;
 use super::step::{Command, Setting};
-use pengine_test_world::World;
 
 /// Whether a change succeeds. The reason is only printed.
 pub type Verdict = Result<(), String>;
@@ -35,14 +34,14 @@ pub fn controller(layout: &Layout, settings: &[Setting], now: Time) -> Controlle
 }
 
 fn ask(world: &mut World, request: Request) -> Reply {
-    ask_as(world, RequestSource::default(), request)
+    call(world, request.into()).reply
 }
 
-fn ask_with_details(world: &mut World, request: Request, named: Vec<String>) -> Reply {
+fn ask_with_details(world: &mut World, request: Request, named: Vec<String>) -> Response {
     let mut options = RequestOptions::default();
     (options.without_quorum, options.lenient) = (true, true);
     options.aim = Some(Box::new(Aim { command: None, named }));
-    ask_as(world, RequestSource::default().with_details(RequestDetails::of(&request, &options)), request)
+    call(world, Call::of_request(request, options))
 }
 
 /// The names on the command line of an edit.
@@ -53,12 +52,11 @@ fn named(command: &Command) -> Vec<String> {
     }
 }
 
-fn ask_as(world: &mut World, source: RequestSource, request: Request) -> Reply {
-    let (address, call) = call_of(source, RequestId(1), request);
-    world.cluster.call(world.now, address, call);
+fn call(world: &mut World, call: Call) -> Response {
+    world.cluster.call(world.now, Address::of(RequestId(1)), call);
     loop {
         if let Message::Answer(_, answer) = world.cluster.poll_message().expect("a reply") {
-            return reply_for(address, *answer);
+            return (*answer).into();
         }
     }
 }
@@ -74,8 +72,7 @@ fn health(world: &mut World) -> Vec<Problem> {
 }
 
 fn observe(world: &mut World) -> Observation {
-    let reply = ask_with_details(world, Request::Health, Vec::new());
-    let details = serde_json::from_str(&line_of_reply(reply).unwrap()).unwrap();
+    let details = ask_with_details(world, Request::Health, Vec::new()).details;
     Observation { status: status(world), verdict: from_reply(&Health::default(), &details) }
 }
 
@@ -270,7 +267,7 @@ fn change_for(world: &World, command: &Command) -> Change {
 
 /// Makes a change without waiting. Fails if it is refused.
 pub fn send(world: &mut World, command: &Command) -> Result<(), String> {
-    match ask_with_details(world, Request::Change { change: change_for(world, command), dry_run: false }, Vec::new()) {
+    match ask_with_details(world, Request::Change { change: change_for(world, command), dry_run: false }, Vec::new()).reply {
         Reply::Refused(refusal) => Err(refusal.to_string()),
         _ => Ok(()),
     }
@@ -285,9 +282,8 @@ pub struct DryRun {
 pub fn dry_run(world: &mut World, command: &Command) -> DryRun {
     let change = change_for(world, command);
     match ask_with_details(world, Request::Change { change: change.clone(), dry_run: true }, named(command)) {
-        Reply::Refused(refusal) => DryRun { verdict: Err(refusal.to_string()), change, forecast: None },
-        reply => {
-            let details: ReplyDetails = serde_json::from_str(&line_of_reply(reply).unwrap()).unwrap();
+        Response { reply: Reply::Refused(refusal), .. } => DryRun { verdict: Err(refusal.to_string()), change, forecast: None },
+        Response { details, .. } => {
             let verdict = details.forecast.as_ref().unwrap().miss.clone().map_or(Ok(()), Err);
             DryRun { verdict, change, forecast: details.forecast }
         }

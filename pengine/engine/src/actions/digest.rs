@@ -1,15 +1,15 @@
 //! Parameter digests. They show whether a running resource was started with the current parameters (HIST section 15).
 
+use std::cmp::Ordering;
+
 use crate::actions::operation_settings;
 use crate::base::number_text::digits;
 use crate::cib::{
     FEATURE_SET, IdScope, NameValues, NextChange, RuleInput, compare_versions, parse_integer, read_sets, write_attribute,
 };
 use crate::model::{ActionKey, NodeId, OpElement, OperationId, ResourceId, SchedulerState, op_element, parameters};
-use std::cmp::Ordering;
 
 /// Stands for a digest that access control lists keep from a user. That user may not see all parameters, so they count as unchanged.
-#[doc(hidden)]
 pub const WITHHELD: &str = "withheld";
 
 /// The timeout of an operation. It is part of a recurring operation's digest.

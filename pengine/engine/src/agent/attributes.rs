@@ -5,7 +5,6 @@ use crate::cib::{NameValues, parse_integer};
 
 /// A node attribute that follows a resource.
 #[derive(Debug, Clone)]
-#[doc(hidden)]
 pub struct AgentAttribute {
     /// Its name.
     pub name: String,

@@ -2,7 +2,6 @@
 
 /// Whether an agent is `ocf:pacemaker:remote`.
 #[must_use]
-#[doc(hidden)]
 pub fn is_connection_agent(class: &str, provider: Option<&str>, kind: &str) -> bool {
     kind.eq_ignore_ascii_case("remote")
         && class.eq_ignore_ascii_case("ocf")

@@ -21,11 +21,9 @@ mod states;
 mod time;
 
 pub use advice::{AdvisedOperation, advised_operations, advised_timeout};
-#[doc(hidden)]
 pub use attributes::AgentAttribute;
 #[cfg(feature = "check")]
 pub use check::{AgentFinding, check};
-#[doc(hidden)]
 pub use connection::is_connection_agent;
 pub(crate) use drbd::DRBD_CONSTRAINT;
 #[cfg(feature = "check")]
@@ -35,15 +33,12 @@ pub(crate) use errors::error_reading;
 pub(crate) use failures::slowness_reading;
 pub(crate) use failures::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount};
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};
-#[doc(hidden)]
 pub use model::{Activity, AgentModel, DataLock, Instance, NOT_RUNNING, Reply};
 pub use name::{AgentClass, AgentName, AgentNameError};
-#[doc(hidden)]
 pub use needs::needs_all_nodes_at_start;
 pub(crate) use needs::{Need, has_need, known_as};
 pub use parse::MetadataError;
 pub use secret::{HIDDEN_VALUE, MaskedValue, STORED_SECRET, SecretNames, SecretValues, SourceText};
-#[doc(hidden)]
 pub(crate) use secret::{NUMBERED_MASK, SHORTEST_SEARCHED, is_parameter, masked, places_of, readings, set_all};
 #[cfg(feature = "check")]
 pub(crate) use states::{is_kept_by_agent, is_setting_of_agent};

@@ -9,7 +9,6 @@ pub const NOT_RUNNING: i32 = 7;
 
 /// The facts about the agent of one instance, from the tables of attributes and needs.
 #[derive(Debug, Clone)]
-#[doc(hidden)]
 pub struct AgentModel {
     /// The node attributes that it keeps.
     pub attributes: Vec<AgentAttribute>,
@@ -20,7 +19,6 @@ pub struct AgentModel {
 /// What a service does on a node.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[allow(missing_docs)]
-#[doc(hidden)]
 pub enum Activity {
     #[default]
     Stopped,
@@ -30,7 +28,6 @@ pub enum Activity {
 
 /// The lock with which an agent protects data that may have diverged from that of the other instances. It is on the disk.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum DataLock {
     /// There is none.
     #[default]
@@ -44,7 +41,6 @@ pub enum DataLock {
 /// The state of an instance on a node.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 #[allow(missing_docs)]
-#[doc(hidden)]
 pub struct Instance {
     pub activity: Activity,
     pub lock: DataLock,
@@ -52,7 +48,6 @@ pub struct Instance {
 
 /// The answer of an agent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Reply {
     /// It has done what it was asked.
     Done,

@@ -59,9 +59,7 @@ pub(super) fn ticket_uses(cluster: &Cluster, id: ResourceId) -> impl Iterator<It
 
 impl Schedule<'_> {
     /// The changes that wait for another primitive. Those that wait for quorum or for fencing are not among them.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn blocked_changes(&self) -> Vec<BlockedChange> {
+    pub(crate) fn blocked_changes(&self) -> Vec<BlockedChange> {
         let cluster = &self.run.cluster;
         let blockers = self.blockers();
         let change = |(id, resource): (ResourceId, &Resource)| {

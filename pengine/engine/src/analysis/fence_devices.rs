@@ -1,18 +1,15 @@
-//! The configured fence devices with their parameters, and the fencing levels of each node.
+//! The configured fence devices with their parameters.
 //!
 //! The scheduler decides that a node has to be fenced. The program that fences it finds the devices here. [`super::fencing`] says which
 //! of them can fence a node.
 
+use std::collections::BTreeMap;
+
 use crate::actions::unfencing_devices;
-use crate::analysis::fencing::Levels;
 use crate::model::{Cluster, NodeId, ResourceId, SchedulerState, parameters};
-use crate::place;
-use crate::read::constraints;
 use crate::schedule::Snapshot;
-use std::collections::{BTreeMap, BTreeSet};
 
 /// The id and the agent of the fence device that stands for a program which embeds the controller, and fences by itself.
-#[doc(hidden)]
 pub const CALLER_DEVICE: &str = "fence_by_caller";
 
 /// A configured fence device.
@@ -47,32 +44,6 @@ impl Snapshot<'_> {
     pub fn unfencing_devices(&self) -> Vec<String> {
         unfencing_devices(&self.run).into_iter().map(|id| self.run[id].id.clone()).collect()
     }
-
-    /// The names of the nodes that may use each fence device, by the device's id.
-    ///
-    /// A node may use a device unless location constraints ban the device from it. It doesn't matter whether the device is active
-    /// there, or whether the node can run resources at the moment.
-    #[must_use]
-    pub fn fence_device_users(mut self) -> BTreeMap<String, BTreeSet<String>> {
-        constraints::read(&mut self.run);
-        place::location::apply_all(&mut self.run);
-        let cluster = &self.run.cluster;
-        let users = |device: ResourceId| {
-            let nodes = cluster.node_order.iter().copied().filter(|&node| may_use(cluster, device, node));
-            nodes.map(|node| cluster[node].name.clone()).collect()
-        };
-        let devices = cluster.resources.ids().filter(|&id| cluster[id].is_primitive() && cluster[id].fencing_device);
-        devices.map(|id| (cluster[id].id.clone(), users(id))).collect()
-    }
-
-    /// The ids of the devices that fence a node, by level. All devices of a level are needed; the first level that works is enough.
-    ///
-    /// Levels for the node's name come first, then those for a pattern, then those for a node attribute. The list is empty if the
-    /// configuration has no level for the node; then any device that can fence it will do.
-    #[must_use]
-    pub fn fencing_levels(&self, node: &str) -> Vec<Vec<String>> {
-        Levels::read(&self.run).of(node)
-    }
 }
 
 /// The devices, and the instances of cloned ones, that are not disabled (STON-15).
@@ -106,6 +77,7 @@ pub(super) fn may_use(cluster: &Cluster, device: ResourceId, node: NodeId) -> bo
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use crate::analysis::fencing::{FenceSetup, Levels};
     use crate::cib::Cib;
     use crate::model::Settings;
     use crate::schedule::Snapshot;
@@ -135,9 +107,10 @@ mod tests {
         );
         let (cib, settings) = (cib.unwrap(), Settings::default());
         let mut snapshot = Snapshot::read(&cib, &settings);
-        assert_eq!(snapshot.fencing_levels("a"), [vec!["ipmi"], vec!["pdu1", "pdu2"]]);
-        assert_eq!(snapshot.fencing_levels("b1"), [["disk"]]);
-        assert!(snapshot.fencing_levels("c").is_empty());
+        let levels = Levels::read(&snapshot.run);
+        assert_eq!(levels.of("a"), [vec!["ipmi"], vec!["pdu1", "pdu2"]]);
+        assert_eq!(levels.of("b1"), [["disk"]]);
+        assert!(levels.of("c").is_empty());
         let devices = snapshot.fence_devices();
         assert_eq!(
             devices.iter().map(|device| (device.id.as_str(), device.agent.as_str())).collect::<Vec<_>>(),
@@ -164,8 +137,10 @@ mod tests {
                    </configuration><status/></cib>"#
             ));
             let (cib, settings) = (cib.unwrap(), Settings::default());
-            let users = Snapshot::read(&cib, &settings).fence_device_users();
-            ["first", "second"].map(|device| users[device].iter().cloned().collect::<Vec<_>>().concat())
+            let setup = FenceSetup::read(&cib, &settings);
+            ["first", "second"].map(|device| {
+                ["a", "b", "c"].into_iter().filter(|node| setup.as_called_by(device, node, "a").is_some()).collect::<String>()
+            })
         };
         let place = |name: &str, resource: &str, score: &str| {
             format!(r#"<rsc_location id="{resource}-{name}{score}" rsc="{resource}" node="{name}" score="{score}"/>"#)

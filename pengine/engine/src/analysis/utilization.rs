@@ -9,9 +9,10 @@ use crate::schedule::Snapshot;
 
 /// The amounts of each node and primitive that has any, by their names.
 #[derive(Debug, Clone, Default)]
-#[doc(hidden)]
 pub struct Utilization {
+    /// The capacities of each node.
     pub loads: BTreeMap<String, BTreeMap<String, Load>>,
+    /// What each primitive needs of them.
     pub needs: BTreeMap<String, BTreeMap<String, u64>>,
     /// The live migrations that are under way.
     pub migrations: Vec<Relocation>,
@@ -20,9 +21,10 @@ pub struct Utilization {
 /// How much of a capacity a node has, and how much of that is in use. A resource that migrates counts on both of its nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-#[doc(hidden)]
 pub struct Load {
+    /// What the node has.
     pub total: u64,
+    /// What its resources need.
     pub used: u64,
 }
 

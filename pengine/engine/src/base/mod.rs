@@ -4,6 +4,7 @@ pub mod arena;
 pub mod limits;
 pub mod number_text;
 pub mod pacemaker_order;
+#[allow(missing_docs)]
 pub mod passes;
 pub mod shell;
 #[cfg(feature = "check")]

@@ -4,7 +4,6 @@
 /// The work since the last [`Passes::take`] on this thread.
 #[derive(Debug, Clone, Copy, Default)]
 #[cfg_attr(not(feature = "count-passes"), allow(dead_code))]
-#[doc(hidden)]
 pub struct Passes {
     pub parsed_bytes: usize,
     pub written_bytes: usize,

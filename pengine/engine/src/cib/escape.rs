@@ -58,7 +58,6 @@ fn write_with_escapes(out: &mut impl fmt::Write, text: &str) -> fmt::Result {
 /// # Errors
 ///
 /// Fails if `out` fails. Writing to a string can't fail.
-#[doc(hidden)]
 pub fn write_attribute(out: &mut impl fmt::Write, name: &str, value: &str) -> fmt::Result {
     out.write_str(" ")?;
     out.write_str(name)?;

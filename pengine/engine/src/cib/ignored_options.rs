@@ -19,7 +19,6 @@ const TIMEOUTS: &str = "the timeout for nodes that don't answer follows from cor
 const INPUTS: &str = "the option --archive of pengined sets how many inputs are kept";
 
 /// All ignored options, under their current and old names.
-#[doc(hidden)]
 pub const UNHEEDED_OPTIONS: &[UnheededOption] = &[
     option("election-timeout", TIMEOUTS),
     option("join-integration-timeout", TIMEOUTS),

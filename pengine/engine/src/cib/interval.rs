@@ -21,14 +21,12 @@ pub fn parse_interval_ms(text: &str) -> Option<u32> {
 
 /// Parses a time with a unit, and returns milliseconds, which may be negative (CIB-82).
 #[must_use]
-#[doc(hidden)]
 pub fn parse_time_ms(text: &str) -> Option<i64> {
     read_time(text).map(|time| time.ms)
 }
 
 /// Parses the timeout of an action, and returns milliseconds. An invalid, zero or negative timeout counts as 20 seconds (CIB-84).
 #[must_use]
-#[doc(hidden)]
 pub fn parse_timeout_ms(text: &str) -> u32 {
     let ms = parse_time_ms(text).filter(|&ms| ms > 0);
     ms.map_or(DEFAULT_TIMEOUT_MS, |ms| i32::try_from(ms).unwrap_or(i32::MAX).unsigned_abs())
@@ -36,7 +34,6 @@ pub fn parse_timeout_ms(text: &str) -> u32 {
 
 /// Converts milliseconds to seconds. 0 stays 0, less than a second becomes 1, and the rest is rounded half up (STATE-3).
 #[must_use]
-#[doc(hidden)]
 pub fn ms_to_seconds(ms: u32) -> i64 {
     match i64::from(ms) {
         0 => 0,

@@ -4,7 +4,6 @@ use super::parse_bool;
 
 /// Whether a monitor also runs when a process of its resource exits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-#[doc(hidden)]
 pub enum MonitorOnExit {
     /// `false`: it keeps its interval.
     Never,

@@ -4,7 +4,6 @@ use std::cmp::Ordering;
 
 /// Compares names without regard to case, and numbers in them by their value: `node9` comes before `node10` (CIB-87).
 #[must_use]
-#[doc(hidden)]
 pub fn compare_names(a: &str, b: &str) -> Ordering {
     let (mut a, mut b) = (a.as_bytes(), b.as_bytes());
     while let ([first_a, rest_a @ ..], [first_b, rest_b @ ..]) = (a, b) {
@@ -37,7 +36,6 @@ fn compare_numbers(a: &[u8], b: &[u8]) -> Ordering {
 
 /// Whether a name is that of a resource, such as `web`, or of one of its instances, such as `web:1`.
 #[must_use]
-#[doc(hidden)]
 pub fn is_instance(name: &str, resource: &str) -> bool {
     let rest = name.strip_prefix(resource);
     rest.is_some_and(|rest| rest.is_empty() || rest.strip_prefix(':').is_some_and(|number| number.parse::<u32>().is_ok()))

@@ -5,7 +5,6 @@ use super::{leading_integer, parse_bool, parse_interval_ms};
 /// The valid values of an option.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
-#[doc(hidden)]
 pub enum Accepts {
     /// Any text.
     Any,
@@ -24,7 +23,6 @@ pub enum Accepts {
 /// A cluster option.
 #[derive(Debug)]
 #[non_exhaustive]
-#[doc(hidden)]
 pub struct KnownOption {
     /// Its name.
     pub name: &'static str,
@@ -66,7 +64,6 @@ const PLACEMENT_STRATEGIES: &[&str] = &["default", "utilization", "minimal", "ba
 
 /// The options that the scheduler uses (CIB-90), except `cluster-name`.
 #[rustfmt::skip]
-#[doc(hidden)]
 pub const SCHEDULER_OPTIONS: &[KnownOption] = &[
     option("no-quorum-policy", "stop", Word(QUORUM_POLICIES), "What nodes without quorum do with their resources"),
     option("shutdown-lock", "false", Boolean, "Keep the resources of a node that shuts down gracefully stopped until it returns"),
@@ -100,7 +97,6 @@ pub const SCHEDULER_OPTIONS: &[KnownOption] = &[
 
 /// The options that other parts of a cluster use (CIB-93).
 #[rustfmt::skip]
-#[doc(hidden)]
 pub const OTHER_OPTIONS: &[KnownOption] = &[
     option("cluster-name", "", Any, "The name of the cluster"),
     option("dc-version", "", Any, "The version of the coordinator; the cluster sets this"),
@@ -162,7 +158,6 @@ impl KnownOption {
 }
 
 /// Returns the names of all options that the scheduler uses, with their old names.
-#[doc(hidden)]
 pub fn option_names() -> impl Iterator<Item = &'static str> {
     SCHEDULER_OPTIONS.iter().flat_map(KnownOption::names)
 }

@@ -10,7 +10,6 @@ use super::{
 /// What the cluster does without quorum (`no-quorum-policy`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[allow(missing_docs)]
-#[doc(hidden)]
 pub enum NoQuorumPolicy {
     #[default]
     Stop,
@@ -23,7 +22,6 @@ pub enum NoQuorumPolicy {
 /// How the health attributes of a node affect its resources (`node-health-strategy`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[allow(missing_docs)]
-#[doc(hidden)]
 pub enum HealthStrategy {
     #[default]
     None,
@@ -36,7 +34,6 @@ pub enum HealthStrategy {
 /// How the capacity of nodes affects where resources run (`placement-strategy`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[allow(missing_docs)]
-#[doc(hidden)]
 pub enum PlacementStrategy {
     #[default]
     Default,
@@ -48,7 +45,6 @@ pub enum PlacementStrategy {
 /// Cluster options (CIB section 8).
 #[derive(Debug, Clone, Default)]
 #[allow(missing_docs)]
-#[doc(hidden)]
 pub struct Options {
     /// The text of each option: the configured value or the default.
     pub texts: NameValues,

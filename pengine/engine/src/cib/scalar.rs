@@ -2,7 +2,6 @@
 
 /// The result of [`leading_integer`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct LeadingInteger<'t> {
     /// The number; the nearest one of 64 bits if it is too large.
     pub value: i64,
@@ -15,7 +14,6 @@ pub struct LeadingInteger<'t> {
 /// Parses an integer at the start of a text: optional white space, an optional sign, and digits (CIB-79).
 #[must_use]
 #[inline]
-#[doc(hidden)]
 pub fn leading_integer(text: &str) -> Option<LeadingInteger<'_>> {
     // So few digits can't overflow, and nearly all texts begin with them.
     const SHORT: usize = 18;
@@ -52,7 +50,6 @@ fn any_leading_integer(text: &str) -> Option<LeadingInteger<'_>> {
 
 /// Parses an integer at the start of a text, and ignores the rest.
 #[must_use]
-#[doc(hidden)]
 pub fn parse_integer(text: &str) -> Option<i64> {
     leading_integer(text).map(|number| number.value)
 }

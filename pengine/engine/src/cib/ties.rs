@@ -8,13 +8,11 @@ use super::edit::is_resource;
 use super::{Cib, ElementRef, HealthWords, Score, parse_bool};
 
 /// The attributes of constraints that name resources.
-#[doc(hidden)]
 pub const RESOURCE_REFERENCES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
 
 /// What an element of the configuration ties together.
 #[derive(Debug)]
 #[non_exhaustive]
-#[doc(hidden)]
 pub struct Tie<'c> {
     /// What it asks for.
     pub kind: TieKind,
@@ -26,7 +24,6 @@ pub struct Tie<'c> {
 
 /// What a tie asks for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum TieKind {
     /// A group, clone or bundle consists of the resources. Its own id is the last stage.
     Whole,
@@ -118,7 +115,6 @@ impl<'c> Tie<'c> {
 
 /// Some of the ties of a configuration.
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct TieGraph<'c> {
     ties: Vec<Tie<'c>>,
     /// The names that each tag and each template stands for.
@@ -197,7 +193,6 @@ impl<'c> TieGraph<'c> {
 }
 
 /// The resources, templates and tags that a constraint names, in the order of its text.
-#[doc(hidden)]
 pub fn names_in(constraint: ElementRef<'_>) -> impl Iterator<Item = &str> {
     let members = constraint.descendants().filter(|element| element.name() == "resource_ref").filter_map(ElementRef::id);
     RESOURCE_REFERENCES.into_iter().filter_map(move |name| constraint.attr(name)).chain(members)
@@ -205,7 +200,6 @@ pub fn names_in(constraint: ElementRef<'_>) -> impl Iterator<Item = &str> {
 
 /// Whether nodes have limited capacity, so that any resource may take room from any other, whatever their ties are.
 #[must_use]
-#[doc(hidden)]
 pub fn resources_share_capacity(cib: &Cib) -> bool {
     let options = cib.section("crm_config").into_iter().flat_map(ElementRef::descendants);
     let strategies = options.filter(|option| option.attr("name") == Some("placement-strategy"));
@@ -214,7 +208,6 @@ pub fn resources_share_capacity(cib: &Cib) -> bool {
 
 /// Whether an element makes a remote node, a guest node, or the nodes of a bundle. That ties its resource to all that may run there.
 #[must_use]
-#[doc(hidden)]
 pub fn makes_node(element: ElementRef<'_>) -> bool {
     element.name() == "bundle"
         || super::ConfiguredResource::of(element).agent() == Some("remote")

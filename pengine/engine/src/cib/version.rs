@@ -9,7 +9,6 @@ pub const FEATURE_SET: &str = "3.20.5";
 
 /// Compares versions number by number. Missing numbers count as 0 (CIB-83).
 #[must_use]
-#[doc(hidden)]
 pub fn compare_versions(a: &str, b: &str) -> Ordering {
     let (mut a, mut b) = (Some(a.trim_start()), Some(b.trim_start()));
     while a.is_some() || b.is_some() {

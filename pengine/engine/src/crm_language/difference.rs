@@ -40,7 +40,6 @@ pub fn difference(first: &EditableCib, second: &EditableCib) -> Vec<CommandChang
 
 /// Like [`difference`], for a caller that knows which parameters are secret.
 #[must_use]
-#[doc(hidden)]
 pub fn difference_hiding(first: &EditableCib, second: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
     let mut changes = changes(first, second, Some(secrets));
     // A password may also be a part of a value, such as a URL.
@@ -51,7 +50,6 @@ pub fn difference_hiding(first: &EditableCib, second: &EditableCib, secrets: &Se
 }
 
 /// The same without regard to the order of the values in a set. An element that differs only in a secret is listed without lines.
-#[doc(hidden)]
 #[must_use]
 pub fn difference_in_settings(first: &EditableCib, second: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
     let [first, second] = [first, second].map(with_sorted_pairs);
@@ -65,7 +63,6 @@ pub fn difference_in_settings(first: &EditableCib, second: &EditableCib, secrets
 }
 
 /// Whether [`difference_in_settings`] finds nothing.
-#[doc(hidden)]
 #[must_use]
 pub fn have_same_settings(first: &EditableCib, second: &EditableCib) -> bool {
     let [first, second] = [first, second].map(with_sorted_pairs);

@@ -19,13 +19,12 @@ mod dialect;
 mod difference;
 mod document;
 // Only the programs of this project need it.
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod draft;
 mod edit;
 mod error;
 mod load;
 mod modgroup;
-#[doc(hidden)]
 pub mod pasted;
 mod prompts;
 mod read;
@@ -38,21 +37,14 @@ mod words;
 mod write;
 
 pub use dialect::Dialect;
-pub use difference::{ChangeKind, CommandChange, difference};
-#[doc(hidden)]
-pub use difference::{difference_hiding, difference_in_settings, have_same_settings};
+pub use difference::{ChangeKind, CommandChange, difference, difference_hiding, difference_in_settings, have_same_settings};
 pub use document::{is_language, parse, put_nodes_online};
-pub use edit::{EditError, element, remove, rename, set_value, value};
-#[doc(hidden)]
-pub use edit::{add_advised_monitors, leaves_unmonitored, names_monitor};
+pub use edit::{EditError, add_advised_monitors, element, leaves_unmonitored, names_monitor, remove, rename, set_value, value};
 pub use error::{Choice, ErrorKind, Expected, LanguageError, Problem};
 pub use load::{LoadMode, LoadOptions, load};
-#[doc(hidden)]
 pub use modgroup::{GroupChange, modgroup};
 pub use words::quote_word;
-#[doc(hidden)]
-pub use write::write_hiding;
-pub use write::{WriteOptions, write};
+pub use write::{WriteOptions, write, write_hiding};
 
 use crate::base::spelling;
 

@@ -73,7 +73,6 @@ pub fn execution_text(status: i64) -> &'static str {
 }
 
 /// Names an operation for people. Pacemaker records a failure that somebody has reported as `asyncmon`.
-#[doc(hidden)]
 #[must_use]
 pub fn operation_name(operation: &str) -> &str {
     if operation == "asyncmon" { "check" } else { operation }

@@ -18,7 +18,6 @@ pub(crate) mod history;
 mod interruption;
 #[cfg(feature = "json")]
 mod json;
-#[doc(hidden)]
 pub mod lists;
 pub mod monitor;
 mod nodes;
@@ -27,7 +26,6 @@ pub(crate) mod page;
 mod paragraphs;
 mod placement;
 // Only the console needs it.
-#[doc(hidden)]
 pub mod passage;
 mod rebalancing;
 mod remarks;
@@ -46,15 +44,10 @@ pub use agent::{AgentPage, TextStyle};
 pub use audit::scenario_text;
 pub use comparison::{ComparisonReport, DifferingInput, FailedInput};
 pub(crate) use execution::*;
-#[doc(hidden)]
-pub use exit_text::operation_name;
-pub use exit_text::{execution_text, exit_text};
-#[doc(hidden)]
+pub use exit_text::{execution_text, exit_text, operation_name};
 pub use explain::fencing_caveats;
 pub use nodes::Health;
-
 pub use page::{Chunk, Page};
-#[doc(hidden)]
 pub use paragraphs::fold_long_lines;
 pub(crate) use resources::count_instances;
 pub use resources::{InstanceCounts, PendingState};

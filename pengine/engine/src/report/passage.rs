@@ -29,7 +29,6 @@ pub enum PassageKind {
 }
 
 /// What a passage of a diagnosis is about.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Topic {

@@ -80,7 +80,6 @@ pub struct Session {
 ///
 /// A writer takes a graph while it is made, and then the [`Session`] doesn't have it. A writer that fails gets no more text, and has to
 /// remember its error.
-#[doc(hidden)]
 #[derive(Default)]
 pub struct Shortcuts<'w> {
     /// The writer for the XML.
@@ -123,7 +122,6 @@ pub fn simulate(cib: Cib, options: &SessionOptions) -> Result<Session, SimulateE
 /// # Errors
 ///
 /// The same. The writers may have got their texts before.
-#[doc(hidden)]
 pub fn simulate_with(cib: Cib, options: &SessionOptions, shortcuts: Shortcuts<'_>) -> Result<Session, SimulateError> {
     let time = EffectiveTime::of(&cib, options.datetime.as_deref(), options.real_now);
     let page = Page::new(options.show_scores && options.quiet);

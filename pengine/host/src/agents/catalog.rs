@@ -51,7 +51,6 @@ impl AgentCatalog {
     }
 
     /// The same catalog, which also has the OCF agents below the roots of a daemon. `OCF_ROOT` still comes first.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_roots(mut self, roots: &[PathBuf]) -> Self {
         let usual = AgentFolders::usual().ocf_roots;

@@ -3,7 +3,6 @@
 //! [`AgentFolders`] finds the same files for the daemon and for people's commands, and several threads can use it. It returns the
 //! meta-data as text. `AgentCatalog` parses them, and finds agents by short names.
 
-#[doc(hidden)]
 pub mod addresses;
 mod agent;
 mod call;
@@ -25,7 +24,6 @@ pub use call::{EXIT_REASON_MARK, METADATA_TIMEOUT, MetadataError, ocf_variables}
 pub use catalog::{AgentCatalog, AgentError, agent_of};
 pub use folders::{AgentFolders, DEFAULT_PROVIDER, unit_name};
 #[cfg(feature = "catalog")]
-#[doc(hidden)]
 pub use private::PrivateParameters;
 #[cfg(feature = "catalog")]
 pub use remarks::{Remark, RemarkKind, is_own_agent, lifted_guards, parameters_of};

@@ -12,7 +12,6 @@ use super::{AgentCatalog, agent_of};
 
 impl AgentCatalog {
     /// The secret parameters of some CIBs.
-    #[doc(hidden)]
     pub fn secret_names<'c>(&self, cibs: impl IntoIterator<Item = ElementRef<'c>>) -> SecretNames {
         let (names, unknown) = recorded_names(cibs);
         // If an agent can't be asked on this machine, the usual names of passwords still apply.

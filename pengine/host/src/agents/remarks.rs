@@ -46,14 +46,12 @@ pub struct Remark {
 
 impl Remark {
     /// Whether it is likely to hold on the nodes, too, whatever versions of the agents they have.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_mistake(&self) -> bool {
         !matches!(self.kind, RemarkKind::Absent | RemarkKind::Doubtful)
     }
 
     /// Whether `pengine` and the console refuse a change with this remark, unless it is forced.
-    #[doc(hidden)]
     #[must_use]
     pub fn refuses_change(&self) -> bool {
         matches!(self.kind, RemarkKind::Harmful | RemarkKind::Mistaken)
@@ -152,7 +150,6 @@ fn newly_untied(before: ElementRef<'_>, after: ElementRef<'_>) -> Vec<Remark> {
 }
 
 /// The remarks about bans that guard data, and that a change removes together with their resources. No agent is called.
-#[doc(hidden)]
 #[must_use]
 pub fn lifted_guards(before: ElementRef<'_>, after: ElementRef<'_>) -> Vec<Remark> {
     guards_of_removed(before, after).into_iter().map(lifted_guard).collect()

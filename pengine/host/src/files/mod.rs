@@ -93,7 +93,6 @@ pub(crate) fn text_of_file(
 /// # Errors
 ///
 /// [`ReadError`].
-#[doc(hidden)]
 pub fn unpacked_text(name: &Path, bytes: Vec<u8>) -> Result<String, ReadError> {
     text_of_file(name, bytes, |packing, packed| packing.unpack_at_most(packed, packing::LARGEST_MIB))
 }

@@ -139,7 +139,6 @@ impl NewFile {
     /// # Errors
     ///
     /// If it can't be written.
-    #[doc(hidden)]
     pub fn append(&mut self, part: &[u8]) -> io::Result<()> {
         // Ext4 writes a file without reserved space to the disk while it is renamed. If there is no space, the writing says so.
         let end = self.file.stream_position()?;

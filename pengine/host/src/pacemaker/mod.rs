@@ -15,8 +15,9 @@ pub(crate) use process::output_with_pipe;
 pub use process::{find_program, output, output_for};
 #[cfg(feature = "reports")]
 pub use report::{FoundInput, Report};
-#[doc(hidden)]
-pub use saved_inputs::{ACTION_LOG_PREFIX, ACTION_LOG_SUFFIX, action_log_folder, action_logs, is_action_log};
-pub use saved_inputs::{DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, UnreadableFolder, newest_inputs, saved_inputs};
+pub use saved_inputs::{
+    ACTION_LOG_PREFIX, ACTION_LOG_SUFFIX, DAEMON_INPUTS, SAVED_INPUTS, SavedInput, Series, UnreadableFolder, action_log_folder,
+    action_logs, is_action_log, newest_inputs, saved_inputs,
+};
 #[cfg(feature = "users")]
 pub use shadow::{cib_file, shadow_file, shadow_names, write_shadow};

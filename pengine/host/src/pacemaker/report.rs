@@ -146,7 +146,6 @@ pub struct Report {
     /// The folders and archives that could not be read to their end, each with the reason.
     pub unreadable: Vec<(PathBuf, io::Error)>,
     /// The files of the nodes' action logs, with their texts.
-    #[doc(hidden)]
     pub action_logs: Vec<(PathBuf, String)>,
 }
 
@@ -212,21 +211,12 @@ impl Report {
         archive::is_archive(path)
     }
 
-    /// The CIB that a cluster had when a report was made, if the archive has one. That of the node which has made it comes first.
+    /// The CIB that a cluster had when a report was made, with its path. That of the node which has made the report comes first.
+    /// The report may be unpacked.
     ///
     /// # Errors
     ///
     /// [`ReadError`].
-    pub fn cib_in(path: &Path) -> Result<Option<String>, ReadError> {
-        Ok(Self::named_cib_in(path)?.map(|(_, text)| text))
-    }
-
-    /// The same with its path. The report may be unpacked.
-    ///
-    /// # Errors
-    ///
-    /// [`ReadError`].
-    #[doc(hidden)]
     pub fn named_cib_in(path: &Path) -> Result<Option<(PathBuf, String)>, ReadError> {
         if path.is_dir() {
             return cib_below(path)?.map(|file| files::read(&file).map(|text| (file, text))).transpose();
@@ -245,7 +235,6 @@ impl Report {
     /// # Errors
     ///
     /// The report can't be read, or is too large.
-    #[doc(hidden)]
     pub fn texts_in(path: &Path, is_wanted: fn(&Path) -> bool) -> io::Result<Vec<(PathBuf, String)>> {
         let (mut found, mut open) = (Vec::new(), vec![(path.to_owned(), fs::metadata(path)?.file_type())]);
         while let Some((path, kind)) = open.pop() {
@@ -270,7 +259,6 @@ impl Report {
     /// # Errors
     ///
     /// It can't be read.
-    #[doc(hidden)]
     pub fn end_of_log(path: &Path) -> io::Result<String> {
         let (mut file, mut bytes, most) = (File::open(path)?, Vec::new(), (LARGEST_INPUT_MIB as u64) << 20);
         let skipped = file.metadata()?.len().saturating_sub(most);

@@ -53,7 +53,7 @@ fn folder() -> PathBuf {
         return folder.into();
     }
     let user = geteuid();
-    let is_cluster_user = || User::with_id(user.as_raw()).is_some_and(|user| user.name == CLUSTER_USER);
+    let is_cluster_user = || User::with_id(user.as_raw()).is_ok_and(|user| user.is_some_and(|user| user.name == CLUSTER_USER));
     match variable("HOME") {
         Some(home) if !user.is_root() && !is_cluster_user() => PathBuf::from(home).join(".cib"),
         _ => SHARED_FOLDER.into(),

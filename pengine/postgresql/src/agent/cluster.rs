@@ -7,8 +7,8 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use pengine_control::{
-    AgentAnswer, AgentRequest, Client, ClientError, ClusterStatus, DEFAULT_SOCKET, ExtendedRequest, Lifetime, NodeName,
-    NodeValue, Reply, Request, ResourceStatus, SOCKET_VARIABLE,
+    AgentAnswer, AgentRequest, Client, ClientError, ClusterStatus, DEFAULT_SOCKET, Lifetime, NodeName, NodeValue, Reply, Request,
+    ResourceStatus, SOCKET_VARIABLE,
 };
 
 use super::report::{Report, Reports};
@@ -182,7 +182,7 @@ impl Cluster {
     ///
     /// All nodes get this node's report first. An instance that starts later reads it before it can become current.
     pub(super) fn is_stopped_or_fenced(&mut self, node: &str) -> Result<bool> {
-        self.exchange(ROUND_TRIP_TIME, |client| client.ask_extended(&ExtendedRequest::AwaitCluster))?;
+        self.exchange(ROUND_TRIP_TIME, |client| client.ask(&Request::AwaitCluster))?;
         let status = self.status()?;
         Ok(status.have_quorum
             && !status.nodes.iter().any(|found| found.name == node && found.unclean)

@@ -56,11 +56,6 @@ impl Manager {
         self.tools(machine, "cibadmin --query")
     }
 
-    /// The name that a machine has in the running cluster.
-    pub(in crate::cluster) fn node_name(self, machine: Machine<'_>) -> Result<String, CommandError> {
-        self.tools(machine, "crm_node --name").map(|name| name.trim().to_owned())
-    }
-
     /// The text of the file with which it starts on a machine. This changes nothing there.
     pub(super) fn file_of(self, machine: Machine<'_>, cib: &Cib) -> Result<Vec<u8>, CommandError> {
         let mut cib = cib.clone();

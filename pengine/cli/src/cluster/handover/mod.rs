@@ -1,4 +1,4 @@
-//! Replaces or restarts the cluster manager while services go on: `pengine cluster adopt`, `hand-back` and `restart-daemon`.
+//! Replaces the cluster manager while services go on: `pengine cluster adopt` and `hand-back`.
 //!
 //! Each step looks at what is there, so a handover can be run again after an interruption.
 
@@ -47,7 +47,6 @@ const HERE: Machine<'static> = Machine { address: None };
 pub(super) enum Kind {
     Adopt,
     HandBack,
-    RestartDaemon,
 }
 
 /// A handover on some machines.
@@ -65,7 +64,6 @@ impl<'a> Handover<'a> {
         let (from, to, name) = match kind {
             Kind::Adopt => (Manager::Pacemaker, Manager::Pengined, "adopt"),
             Kind::HandBack => (Manager::Pengined, Manager::Pacemaker, "hand-back"),
-            Kind::RestartDaemon => (Manager::Pengined, Manager::Pengined, "restart-daemon"),
         };
         let setups = Setup::of_all(members.iter().map(|member| member.machine))?;
         let members = members.iter().zip(setups).map(|(member, setup)| {
@@ -81,7 +79,7 @@ impl<'a> Handover<'a> {
 
     pub(super) fn run(&self, is_dry_run: bool) -> Result<(), CommandError> {
         let goes_on = self.may_go_on()?;
-        if !self.is_restart() && self.runs_everywhere(self.to) && !goes_on {
+        if self.runs_everywhere(self.to) && !goes_on {
             if let Some(unfinished) = self.unfinished_elsewhere().next() {
                 return Err(CommandError::new(
                     status::INCOMPLETE,
@@ -135,10 +133,6 @@ impl<'a> Handover<'a> {
         Ok(())
     }
 
-    fn is_restart(&self) -> bool {
-        self.from == self.to
-    }
-
     fn names(&self) -> Vec<&str> {
         self.members.iter().map(|(member, _)| member.name).collect()
     }
@@ -149,7 +143,7 @@ impl<'a> Handover<'a> {
 
     /// Whether an earlier run has begun to swap the managers, and its maintenance still holds.
     fn may_go_on(&self) -> Result<bool, CommandError> {
-        if self.record.frozen()?.is_none() || !self.is_restart() && self.runs_everywhere(self.from) {
+        if self.record.frozen()?.is_none() || self.runs_everywhere(self.from) {
             return Ok(false);
         }
         for (member, setup) in &self.members {
@@ -174,26 +168,24 @@ impl<'a> Handover<'a> {
         let mut found: Vec<String> = self.unfinished_elsewhere().collect();
         for (member, setup) in &self.members {
             let idle = (!setup.is_active(self.from.unit())).then(|| format!("{} doesn't run", self.from.unit()));
-            let others = if self.is_restart() { Vec::new() } else { obstacles::on_machine(setup, self.to) };
+            let others = obstacles::on_machine(setup, self.to);
             found.extend(idle.into_iter().chain(others).map(|obstacle| format!("{}: {obstacle}", member.name)));
-            if let Some(risk) = obstacles::risk_on_machine(setup, self.to).filter(|_| !self.is_restart()) {
+            if let Some(risk) = obstacles::risk_on_machine(setup, self.to) {
                 print_line(&format!("Warning: {}: {risk}", member.name))?;
             }
         }
         if self.runs_everywhere(self.from) {
             let cib = self.from.cib(HERE)?;
             found.extend(self.unrest(&cib).map(|unrest| format!("the cluster isn't idle: {unrest}")));
-            if !self.is_restart() {
-                found.extend(self.refusals(&cib)?);
-                found.extend(remotes::obstacles(&cib, self.to == Manager::Pacemaker));
-                found.extend(obstacles::on_remotes(&cib, self.to)?);
-                let keeps_maintenance = state::is_in_maintenance(&cib) && !self.record.owns_maintenance()?;
-                if self.to == Manager::Pacemaker && keeps_maintenance && !remotes::hosts(&cib).is_empty() {
-                    found.push(format!(
-                        "Pacemaker doesn't connect to remote nodes in maintenance mode, and would then treat their resources as \
+            found.extend(self.refusals(&cib)?);
+            found.extend(remotes::obstacles(&cib, self.to == Manager::Pacemaker));
+            found.extend(obstacles::on_remotes(&cib, self.to)?);
+            let keeps_maintenance = state::is_in_maintenance(&cib) && !self.record.owns_maintenance()?;
+            if self.to == Manager::Pacemaker && keeps_maintenance && !remotes::hosts(&cib).is_empty() {
+                found.push(format!(
+                    "Pacemaker doesn't connect to remote nodes in maintenance mode, and would then treat their resources as \
                          stopped. Run 'pengine property {MAINTENANCE}=false' first"
-                    ));
-                }
+                ));
             }
         }
         if found.is_empty() {
@@ -224,11 +216,7 @@ impl<'a> Handover<'a> {
 
     fn steps(&self) -> String {
         let (from, to, nodes) = (self.from.unit(), self.to.unit(), self.names().join(", "));
-        let swap = if self.is_restart() {
-            format!("Restart {to} on {nodes}")
-        } else {
-            format!("Stop {from} on {nodes}, and start {to} there with the present configuration")
-        };
+        let swap = format!("Stop {from} on {nodes}, and start {to} there with the present configuration");
         let cleanup = match self.to {
             Manager::Pacemaker => "\n5. Delete the old configurations, and mask the passwords in the saved inputs",
             Manager::Pengined => "",
@@ -275,11 +263,11 @@ impl<'a> Handover<'a> {
         let running: Vec<_> = self.members.iter().filter(|(_, setup)| setup.is_active(self.from.unit())).collect();
         let cib = match (earlier, running.first()) {
             (None, _) => self.settled_cib(HERE)?,
-            (Some(earlier), Some((member, _))) if !self.is_restart() => {
+            (Some(earlier), Some((member, _))) => {
                 let names: Vec<&str> = running.iter().map(|(member, _)| member.name).collect();
                 state::renewed(&earlier, self.settled_cib(member.machine)?, &names)
             }
-            (Some(earlier), _) => return Ok(earlier),
+            (Some(earlier), None) => return Ok(earlier),
         };
         if !state::is_in_maintenance(&cib) {
             return Err(CommandError::new(status::INCOMPLETE, format_args!("somebody has switched {MAINTENANCE} off")));
@@ -290,9 +278,7 @@ impl<'a> Handover<'a> {
 
     /// The old manager's CIB, once it has the attributes that were acknowledged but not yet written.
     fn settled_cib(&self, machine: Machine<'_>) -> Result<Cib, CommandError> {
-        if !self.is_restart() {
-            self.from.tools(machine, "attrd_updater --refresh")?;
-        }
+        self.from.tools(machine, "attrd_updater --refresh")?;
         let mut last = self.from.cib(machine)?;
         for _ in 0..MOST_READS {
             sleep(PAUSE);
@@ -306,10 +292,6 @@ impl<'a> Handover<'a> {
 
     fn swap(&self, frozen: &Cib) -> Result<(), CommandError> {
         let (from, to) = (self.from.unit(), self.to.unit());
-        if self.is_restart() {
-            print_line(&format!("Restarting {to}"))?;
-            return HERE.text(&format!("systemctl daemon-reload && systemctl restart {to}")).map(drop);
-        }
         // No new manager starts before all old ones have ended, and none starts at a boot before it has the configuration.
         for (member, _) in &self.members {
             print_line(&format!("Stopping {from} on {}", member.name))?;
@@ -340,11 +322,7 @@ impl<'a> Handover<'a> {
         self.connect_remotes(frozen)?;
         let connected = remotes::hosts(&self.to.cib(HERE)?);
         let nodes: Vec<&str> = self.names().into_iter().chain(connected.keys().map(String::as_str)).collect();
-        let lost = |cib: &Cib| {
-            // In a restart the other nodes keep the tickets, and may revoke one.
-            let tickets = if self.is_restart() { Vec::new() } else { state::lost_tickets(frozen, cib) };
-            [state::lost_attributes(frozen, cib, &nodes), tickets].concat()
-        };
+        let lost = |cib: &Cib| [state::lost_attributes(frozen, cib, &nodes), state::lost_tickets(frozen, cib)].concat();
         for command in lost(&self.wait_until_quiet(self.to)?) {
             self.to.tools(HERE, &command)?;
         }

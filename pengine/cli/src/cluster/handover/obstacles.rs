@@ -12,9 +12,6 @@ use super::super::remote_nodes::addresses;
 use super::super::setup::Setup;
 use super::Manager;
 
-/// The releases that don't listen on Pacemaker's sockets (IPC-1).
-const WITHOUT_SOCKETS: [&str; 2] = ["0.1.0", "0.1.1"];
-
 /// Asks the daemon of a node, with the options that its unit will give it.
 pub(in crate::cluster) fn for_pengined(member: Member<'_>, setup: &Setup, xml: &str) -> Result<Vec<String>, CommandError> {
     let name = if setup.has_option("--node") { Vec::new() } else { vec!["--node", member.name] };
@@ -24,7 +21,7 @@ pub(in crate::cluster) fn for_pengined(member: Member<'_>, setup: &Setup, xml: &
     if found.is_empty() && !output.status.success() {
         let errors = String::from_utf8_lossy(&output.stderr);
         found.push(format!(
-            "'pengined --check' fails ({}). It needs version 0.1.1 or later, and valid options in /etc/default/pengined",
+            "'pengined --check' fails ({}). It needs valid options in /etc/default/pengined",
             errors.lines().next().unwrap_or("it printed no error")
         ));
     }
@@ -48,8 +45,6 @@ pub(super) fn for_pacemaker(machine: Machine<'_>, cib: &Cib) -> Vec<String> {
 pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {
     let missing = (!setup.is_installed(next.unit())).then(|| format!("{} is not installed", next.unit()));
     let sbd = setup.sbd_obstacle().filter(|_| next == Manager::Pengined).map(str::to_owned);
-    let is_old = next == Manager::Pengined && WITHOUT_SOCKETS.contains(&setup.text("pengined-version"));
-    let old = is_old.then(|| "its pengined is too old to answer Pacemaker's tools, sbd and DLM; upgrade it".to_owned());
     let dlm = setup.dlm_problem().filter(|_| next == Manager::Pengined && setup.text("dlm-helper-replaceable").is_empty());
     let options = ["--standalone", "--state-dir", "--socket", "--node", "--watchdog", "--agent-dir"].into_iter();
     let options = options.filter(|option| setup.has_option(option));
@@ -59,7 +54,7 @@ pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {
              without that option. Remove it first"
         )
     });
-    missing.into_iter().chain(old).chain(sbd).chain(dlm).chain(options).collect()
+    missing.into_iter().chain(sbd).chain(dlm).chain(options).collect()
 }
 
 /// What may go wrong on a machine, but can't be found out before the handover.
@@ -98,9 +93,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_old_daemon_and_a_broken_helper_of_dlm_are_obstacles() {
+    fn a_broken_helper_of_dlm_is_an_obstacle() {
         let count = |setup: &str| on_machine(&Setup::parse(&format!("pengined-loaded=loaded\n{setup}")), Manager::Pengined).len();
-        assert_eq!([count("pengined-version=0.1.1"), count("pengined-version=0.1.2\nsbd-active=active")], [1, 0]);
+        assert_eq!(count("sbd-active=active"), 0);
         let broken = "dlm-missing-library=libstonithd.so.26";
         assert_eq!([count(broken), count(&format!("{broken}\ndlm-helper-replaceable=yes"))], [1, 0]);
     }

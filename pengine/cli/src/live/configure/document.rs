@@ -17,7 +17,6 @@ use super::super::super::input::Source;
 use super::super::super::output::{NewFile, print_note, print_stdout};
 use super::super::super::{CommandError, real_now, status};
 use super::super::change::{Submission, original_of};
-use super::super::compat::stop_removed;
 use super::super::palette::Palette;
 use super::super::preview::{check_agents, check_edit, print_findings};
 use super::super::{Daemon, plan};
@@ -184,14 +183,10 @@ impl<'d> Document<'d> {
                 let xml = cib.to_xml();
                 check_edit(daemon, &base.change_to(xml.clone()), base.original.clone(), edit.refuses())?;
                 let deadline = edit.change.deadline();
-                let version = if edit.change.is_forced() {
-                    base.version
-                } else {
-                    stop_removed(daemon, &xml, base.version, (&edit.change, named), deadline)?
-                };
+
                 edit.change.make_until(
                     daemon,
-                    Submission::from(Change::Cib(CibChange::Replace { xml, base: version }))
+                    Submission::from(Change::Cib(CibChange::Replace { xml, base: base.version }))
                         .made_from(base.original.clone())
                         .naming(named)
                         .restoring(!edit.change.is_forced()),

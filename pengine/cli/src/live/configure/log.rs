@@ -6,7 +6,7 @@ use std::path::Path;
 use clap::Args;
 use pengine::cib::ElementRef;
 use pengine::crm_language::{CommandChange, difference_hiding, difference_in_settings};
-use pengine_control::{ExtendedRequest, RequestOptions, exit_status};
+use pengine_control::{Request, RequestOptions, exit_status};
 use pengine_controller::configuration_log::{self, Entry};
 use pengine_host::agents::AgentCatalog;
 
@@ -35,7 +35,7 @@ pub(super) struct UndoArgs {
 
 /// The changes that the node knows, the oldest first.
 fn entries(daemon: &Daemon) -> Result<Vec<Entry>, CommandError> {
-    let (_, details) = daemon.send_extended(&ExtendedRequest::Configurations, &RequestOptions::default())?;
+    let (_, details) = daemon.send(&Request::Configurations, &RequestOptions::default(), None)?;
     let (present, _) = daemon.configuration()?;
     let secrets = |saved: Vec<ElementRef<'_>>| AgentCatalog::new().secret_names(saved).with_history(present.root());
     configuration_log::entries(&details.configurations, secrets).map_err(|error| CommandError::new(status::UNREADABLE, error))

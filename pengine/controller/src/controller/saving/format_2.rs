@@ -22,8 +22,6 @@ fn core(core: Value) -> Option<Fields> {
         .with("watchdogs", fencer.take("watchdogs")?)
         .with("without_quorum_since", timer.take("without_quorum_since")?)
         .with_all(core.open("shutdown")?)
-        .with("keeps_pending_entries", false)
-        .with("awaits_daemons", false)
         .with("lacks_remotes", false);
     let journal = core.open("requested")?.with("is_off", !core.take("keeps_inputs")?.as_bool()?).with("has_failure", false);
     let context = core
@@ -57,7 +55,7 @@ fn host(worker: Value) -> Option<Fields> {
 }
 
 fn address(request: Value) -> Fields {
-    Fields::default().with("request", request).with("takes_details", false)
+    Fields::default().with("request", request)
 }
 
 fn waiter(waiter: Value) -> Option<Fields> {

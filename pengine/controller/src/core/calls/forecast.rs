@@ -42,7 +42,8 @@ pub(super) struct Rehearsed<'c> {
 /// What some requests of a caller lead to. Each is made when the cluster has carried out the one before.
 pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> Result<Forecast, Rejection> {
     let tried = Rehearsed::of(core, call, asks)?;
-    let mut forecast = Forecast::new(tried.actions.clone(), tried.problems(), Vec::new());
+    let mut forecast = crate::forecast::of_actions(tried.actions.clone());
+    forecast.problems = tried.problems();
     forecast.held_back = tried.held_back();
     forecast.awaited_remotes = awaited_remotes(&core.context, &tried.old.status, &tried.actions);
     forecast.killed = stops_with_guests(&core.context, &tried.old.status, &tried.actions);
@@ -57,6 +58,9 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     set_outcome(&mut forecast, &outcome);
     forecast.stopped_first = Some(tried.stopped_first());
     forecast.same_configuration = tried.keeps_configuration();
+    if !forecast.same_configuration {
+        forecast.hazard = tried.hazard()?.map(|hazard| hazard.to_string());
+    }
     forecast.changes_node_mode = forecast.same_configuration && tried.changes_node_mode();
 
     let risk = tried.risk_of_saving(forecast.same_configuration);
@@ -89,6 +93,18 @@ impl<'c> Rehearsed<'c> {
         let (old, mut new) = (observe(core), observe(&rehearsal.core));
         let is_predictable = adapt_to_rehearsal(&mut new.verdict, &actions);
         Ok(Self { core, changes, calls, rehearsal, returning, actions, views, old, new, is_predictable })
+    }
+
+    fn hazard(&self) -> Result<Option<crate::forecast::Hazard>, Rejection> {
+        // Each hazard concerns a node that is offline, and most clusters have none.
+        if self.old.status.nodes.iter().all(|node| node.online) {
+            return Ok(None);
+        }
+        let before = self.core.document();
+        let states: Vec<String> = before.states().into_iter().map(|(_, state)| state).collect();
+        let after = crate::core::Document::assemble(&self.rehearsal.core.document().configuration(), &states);
+        let after = after.map_err(|error| pengine_control::Refusal::Invalid { reason: error.to_string() })?;
+        Ok(crate::forecast::Hazard::between(before.cib(), after.cib(), &self.core.context.engine_settings()))
     }
 
     fn outcome(&self, forecast: &Forecast) -> Outcome {

@@ -49,13 +49,9 @@ pub(super) fn new_agents(before: &Cib, after: &Cib) -> Agents {
 }
 
 fn configured_agents(cib: &Cib) -> impl Iterator<Item = (&str, [Option<&str>; 3])> {
-    let resources = || cib.section("resources").into_iter().flat_map(ElementRef::children);
-    let templates = resources().filter(|element| element.name() == "template");
-    let templates: BTreeMap<&str, ElementRef<'_>> = templates.filter_map(|at| Some((at.id()?, at))).collect();
-    resources().flat_map(primitives_in).filter_map(move |primitive| {
-        let template = primitive.attr("template").and_then(|id| templates.get(id)).copied();
-        Some((primitive.id()?, names(template.unwrap_or(primitive))))
-    })
+    let primitives = cib.section("resources").into_iter().flat_map(ElementRef::children).flat_map(primitives_in);
+    primitives
+        .filter_map(|primitive| Some((primitive.id()?, names(pengine::cib::ConfiguredResource::of(primitive).agent_element()))))
 }
 
 fn names(element: ElementRef<'_>) -> [Option<&str>; 3] {

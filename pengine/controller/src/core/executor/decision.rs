@@ -20,10 +20,9 @@ use super::unfencing_cycles::without_unfencing_cycles;
 use super::{Executor, removed_order};
 use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
-use crate::core::journal::{Probing, keep_input};
+use crate::core::journal::keep_input;
 use crate::core::load::Limits;
 use crate::core::members::changes::{end_start_wait, has_unseen_pending_node};
-use crate::core::members::older_nodes::{nodes_being_probed, probes_beside_agents};
 use crate::core::members::restarts::end_waits;
 use crate::core::overview::health::unheeded;
 use crate::core::remotes::forget_removed;
@@ -108,23 +107,12 @@ impl Executor {
         let targets = whole.steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
         allow_shutdowns(context, &self.transitions, &whole);
-        let returned = nodes_being_probed(context, &whole);
-        let mut first = urgent_probes(context, &mut whole);
-        let remotes = !first.is_empty();
+        let first = urgent_probes(context, &mut whole);
         let is_urgent = !context.members.online().quorum || whole.steps.iter().any(|step| step.fencing().is_some());
         let busy = self.busy_resources(context);
-        let busy_names: Vec<&str> = busy.iter().map(|busy| busy.resource).collect();
-        let beside_agents = if is_urgent { None } else { probes_beside_agents(&whole, &returned, &busy_names) };
         let whole = without_uncounted_room(whole, context.document.cib(), context.commands.operations());
         let mut plan = independent_part(whole, context.document.cib(), &busy);
-        let on_returned =
-            plan.steps.iter().filter(|step| step.is_probe() && step.node().is_some_and(|node| returned.contains(node)));
-        first.extend(on_returned.map(|step| step.id));
-        let mut has_only_probes = !is_urgent && keep_only_probes(&mut plan, &first);
-        if let Some(probes) = beside_agents.filter(|_| !has_only_probes) {
-            (plan, has_only_probes) = (probes, true);
-        }
-        let probing = if has_only_probes { Probing { returned, remotes } } else { Probing::default() };
+        let has_only_probes = !is_urgent && keep_only_probes(&mut plan, &first);
         // Ordering removed resources reads the whole document, so other decisions skip it.
         let (plan, stop_order) = if decision.has_removed_resources {
             removed_order::in_order(plan, &context.document, &context.shared.stop_order, &busy)
@@ -136,7 +124,7 @@ impl Executor {
         self.transitions.replace_current();
         if plan.steps.is_empty() || self.postpone_repeated(context, fencer, &plan) {
             if context.journal.is_waiting() {
-                keep_input(context, NO_TRANSITION, changed.as_ref(), &probing);
+                keep_input(context, NO_TRANSITION, changed.as_ref(), has_only_probes);
             }
             return;
         }
@@ -147,7 +135,7 @@ impl Executor {
             self.timer.request(context.now, 0, "the actions that had to come first have ended");
         }
         let number = self.transitions.count() + 1;
-        keep_input(context, number, changed.as_ref(), &probing);
+        keep_input(context, number, changed.as_ref(), has_only_probes);
         note_owed_notifications(context, number, &plan);
         context.publish(Happening::Planned { number, actions: plan.steps.len(), cause });
         let (orderings, limits) = ([plan.orderings(context.document.cib()), stop_order].concat(), limits(context, &plan));

@@ -4,17 +4,15 @@ use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
 use super::demotions::record_as_starts;
-use super::due_restarts;
 use super::failed_starts::note_early_failure;
 use super::last_primaries::note_promotion;
 use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
 use super::refusals::note_refusal;
-use super::{ActionPlace, Executor};
+use super::{ActionPlace, Executor, due_restarts};
 use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
 use crate::core::fencing::inquiries::doubt_unfencing;
-use crate::core::members::older_nodes::restore_after_probe;
 use crate::core::open_commands::Purpose;
 use crate::core::remotes::connections::{counts, follow_result};
 use crate::core::remotes::silent_guests::launcher_to_restart;
@@ -202,13 +200,6 @@ impl Executor {
         follow_result(context, &operation, &result);
         let silent_launcher = launcher_to_restart(context, &operation, &result);
         let Operation { node, resource, action, .. } = operation.clone();
-        // On a node without a history, a probe is expected to find nothing.
-        let is_found_running = (operation.is_probe() && !operation.is_failure(&result)).then(|| !operation.is_expected(&result));
-        if context.members.keep_pending_entries() && operation.changes_role() && !operation.is_migration() {
-            // An older node may have copied the entry of the pending operation, and only this change removes it there.
-            let key = RecurringKey { resource: resource.clone(), action: action.clone(), interval_ms: 0 };
-            context.change_state(StateChange::RecurringCancelled { node: node.clone(), key });
-        }
         let since = operation.lock().filter(|_| operation.is_expected(&result)).map(str::to_owned);
         let is_lock = |history: ElementRef<'_>| history.attr(SHUTDOWN_LOCK).is_some();
         let changes_lock =
@@ -218,9 +209,6 @@ impl Executor {
             && context.document.indexed_history(&node, &resource).is_some_and(pengine::record::has_healed_failure);
         let recorded = RecordedResult { operation, result, digests, at: context.now.epoch_s };
         context.change_state(StateChange::Result(Box::new(recorded)));
-        if let Some(is_running) = is_found_running {
-            restore_after_probe(context, &node, &resource, is_running);
-        }
         if let Some(launcher) = silent_launcher {
             self.fail_active_instance(context, &launcher, &node, format!("its guest node {resource} answers on no host"));
         }

@@ -9,7 +9,8 @@ use super::{Fencer, SCHEDULER, UNFENCED, share_fencing};
 use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_transient_attribute};
 use crate::core::context::Context;
 use crate::core::executor::ExecutorInput;
-use crate::core::remotes::{self, planning::may_fence_remotes};
+use crate::core::remotes::planning::may_fence_remotes;
+use crate::core::remotes::{self};
 use crate::core::shared::{FencingChange, SharedChange};
 use crate::core::status_change::node_state;
 use crate::core::{AgentCall, Command, Document, StateChange, Work};
@@ -26,6 +27,8 @@ pub enum Banishment {
     Panic,
     /// The cluster relies on a watchdog that its node lacks.
     NoWatchdog,
+    /// It can't be in one cluster with the daemons that are running.
+    Incompatible,
 }
 
 impl Banishment {

@@ -5,7 +5,7 @@ pub(super) mod continuation;
 pub(super) mod losses;
 pub(super) mod memo;
 mod missed_changes;
-pub(super) mod older_nodes;
+pub(super) mod planned_restart;
 pub(super) mod restarts;
 pub(super) mod work_memo;
 
@@ -14,7 +14,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::known_nodes::KnownNodes;
-use super::shared::KeptState;
 use super::{Continuity, CorosyncState, Document, Membership, NodeDetails, NodeList, Takeover};
 
 /// What the coordinator knows about the nodes beside the document.
@@ -27,10 +26,6 @@ pub(super) struct Members {
     /// After how many milliseconds the watchdogs of online nodes reset them, by name.
     watchdogs: BTreeMap<String, u64>,
     corosync: Option<CorosyncState>,
-    /// See [`Takeover::keeps_pending_entries`].
-    keeps_pending_entries: bool,
-    /// See [`Takeover::awaits_daemons`].
-    awaits_daemons: bool,
     /// See [`Takeover::lacks_remotes`].
     lacks_remotes: bool,
     /// See [`Takeover::last_contact_ms`].
@@ -57,8 +52,6 @@ impl Members {
             details: takeover.nodes,
             watchdogs,
             corosync: takeover.corosync,
-            keeps_pending_entries: takeover.keeps_pending_entries,
-            awaits_daemons: takeover.awaits_daemons,
             lacks_remotes: takeover.lacks_remotes,
             last_contact_ms: takeover.last_contact_ms,
             continuity: takeover.continuity,
@@ -103,14 +96,6 @@ impl Members {
 
     pub fn corosync(&self) -> Option<&CorosyncState> {
         self.corosync.as_ref()
-    }
-
-    pub fn keep_pending_entries(&self) -> bool {
-        self.keeps_pending_entries
-    }
-
-    pub fn awaits_daemons(&self) -> bool {
-        self.awaits_daemons
     }
 
     pub fn lack_remotes(&self) -> bool {
@@ -177,12 +162,6 @@ impl Members {
     /// Forgets that nodes wanted to leave which are gone.
     pub fn forget_gone_leavers(&mut self) {
         self.leaving.retain(|node| self.online.has(node));
-    }
-
-    /// Takes what the new daemons of online nodes have found in the memos of crashed ones, by name.
-    fn take_kept_states(&mut self) -> BTreeMap<String, KeptState> {
-        let online = self.details.iter_mut().filter(|(node, _)| self.online.has(node));
-        online.filter_map(|(node, details)| Some((node.clone(), details.kept.take()?))).collect()
     }
 
     /// Forgets the start states that the configuration has now, so that administrators can change them.

@@ -1,46 +1,70 @@
-//! Gives a crashed daemon time to come back, so that its node isn't fenced and its services aren't interrupted (NODE-50 to NODE-53).
+//! Gives a crashed daemon time to come back, so that its node isn't fenced and its services aren't interrupted (NODE-50 to NODE-52).
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::Cib;
 use pengine::cib::parse_interval_ms;
 use pengine::record::{AWAITED_DAEMON, FAILED_FENCING, LossRecord};
 use pengine_control::Happening;
 
 use super::changes::has_unseen_pending_node;
-use super::older_nodes;
+use super::planned_restart::{PLANNED_WAIT_MS, is_planned};
 use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_transient_attribute, transient_attributes};
 use crate::core::change::records::WATCHDOG;
 use crate::core::context::Context;
 use crate::core::journal::record_crash;
-use crate::core::shared::{DaemonRestart, Deadline, KeptState, RestartStage, SharedChange};
+use crate::core::shared::{DaemonRestart, Deadline, RestartStage, SharedChange};
 use crate::core::status_change::{StatusChange, is_down, node_state, node_states};
-use crate::core::{RemoteState, StateChange};
+use crate::core::{Document, RemoteState, SharedState, StateChange};
 use crate::verdict::TERMINATE;
 
 /// How long to wait, unless `daemon-restart-timeout` is set.
 const WAIT_MS: u32 = 10_000;
 /// The cluster waits after so many crashes of one node's daemon within [`RECENT_S`].
-const MOST_CRASHES: usize = 2;
-const RECENT_S: i64 = 10 * 60;
+pub(super) const MOST_CRASHES: usize = 2;
+pub(super) const RECENT_S: i64 = 10 * 60;
+
+/// How long the cluster waits for a daemon that has crashed.
+pub(super) fn wait_ms(document: &Document) -> u32 {
+    document.named_option(&["daemon-restart-timeout"]).and_then(parse_interval_ms).unwrap_or(WAIT_MS)
+}
+
+/// When a node's daemon has crashed lately, oldest first.
+pub(super) fn recent_crashes(shared: &SharedState, node: &str, now_s: i64) -> Vec<i64> {
+    let all = shared.restarts.get(node).into_iter().flat_map(|restart| &restart.crashes);
+    all.copied().filter(|crash_s| now_s.saturating_sub(*crash_s) < RECENT_S).collect()
+}
 
 /// A member has gone, and the document still has its attributes. If only its daemon is missing, they stay, and the cluster waits for it.
 pub(super) fn lose_member(context: &mut Context, node: &str) {
-    let wait_ms = context.document.named_option(&["daemon-restart-timeout"]).and_then(parse_interval_ms).unwrap_or(WAIT_MS);
+    let wait_ms = wait_ms(&context.document);
     let may_return = wait_ms > 0 && may_return(context, node);
-    if may_return && context.shared.reports.contains_key(node) {
-        await_daemon(context, node, wait_ms, KeptState::default());
+    let has_state = context.shared.reports.contains_key(node);
+    debug_assert!(
+        has_state || !may_return || context.shared.reports.is_empty(),
+        "the cluster has the whole state of each member"
+    );
+    if may_return && has_state {
+        if is_planned(context, node) {
+            await_restart(context, node, wait_ms.max(PLANNED_WAIT_MS));
+        } else {
+            await_after_crash(context, node, wait_ms);
+        }
         return context.share(SharedChange::Status(StatusChange::DaemonLost { node: node.to_owned() }));
-    }
-    if may_return && context.members.awaits_daemons() {
-        await_daemon(context, node, wait_ms, older_nodes::kept_state(&context.document, &context.shared, node));
     }
     drop_hidden_attributes(context, node);
 }
 
-fn await_daemon(context: &mut Context, node: &str, wait_ms: u32, kept: KeptState) {
-    let now_s = context.now.epoch_s;
-    let earlier = context.shared.restarts.get(node).into_iter().flat_map(|restart| &restart.crashes);
-    let crashes: Vec<i64> = earlier.copied().filter(|crash_s| now_s.saturating_sub(*crash_s) < RECENT_S).chain([now_s]).collect();
+fn await_restart(context: &mut Context, node: &str, wait_ms: u32) {
+    let text = format!("the daemon of {node} is being restarted; the cluster waits up to {} s for it", wait_ms.div_ceil(1000));
+    context.publish(Happening::Warning { text });
+    let until = Deadline::after(wait_ms.into(), &context.settings.run_id, context.now);
+    set_stage(context, node, RestartStage::awaited(until));
+}
+
+fn await_after_crash(context: &mut Context, node: &str, wait_ms: u32) {
+    let mut crashes = recent_crashes(&context.shared, node, context.now.epoch_s);
+    crashes.push(context.now.epoch_s);
     let (text, stage) = if crashes.len() > MOST_CRASHES {
         let (count, minutes) = (crashes.len(), RECENT_S / 60);
         let text =
@@ -49,7 +73,7 @@ fn await_daemon(context: &mut Context, node: &str, wait_ms: u32, kept: KeptState
     } else {
         let text = format!("the daemon of {node} has exited; the cluster waits {} s for its restart", wait_ms.div_ceil(1000));
         let until = Deadline::after(wait_ms.into(), &context.settings.run_id, context.now);
-        (text, RestartStage::Awaited { until, boot: boot_of(context, node), kept })
+        (text, RestartStage::awaited(until))
     };
     context.publish(Happening::Warning { text });
     change_restart(context, node, |restart| (restart.crashes, restart.stage) = (crashes, stage));
@@ -57,7 +81,6 @@ fn await_daemon(context: &mut Context, node: &str, wait_ms: u32, kept: KeptState
 
 /// Follows a change of the members in the waits for daemons.
 pub(super) fn review_waits(context: &mut Context) {
-    older_nodes::welcome_daemons(context);
     make_postponed_changes(context);
     for node in nodes_where(context, |stage| matches!(stage, RestartStage::Awaited { .. })) {
         if context.members.online().has(&node) {
@@ -65,7 +88,9 @@ pub(super) fn review_waits(context: &mut Context) {
         } else if newest_attribute(context, &node, AWAITED_DAEMON).is_none() {
             // This tells the readers of the CIB that the node may not be fenced after all.
             set_transient_attribute(context, &node, AWAITED_DAEMON, Some("true"));
-            record_crash(context);
+            if !is_planned(context, &node) {
+                record_crash(context);
+            }
         }
     }
 }
@@ -185,19 +210,19 @@ fn is_counted(context: &Context, node: &str) -> bool {
 
 /// The nodes that are missing, and neither down nor fenced.
 pub(in crate::core) fn lost_nodes(context: &Context) -> impl Iterator<Item = &str> {
-    let expected = node_states(context.document.cib()).filter(|state| state.attr("expected") == Some("member"));
-    expected.filter_map(|state| state.attr("uname")).filter(|name| !context.members.online().has(name))
+    expected_nodes(context.document.cib()).filter(|name| !context.members.online().has(name))
 }
 
-pub(super) fn boot_of(context: &Context, node: &str) -> Option<String> {
-    context.shared.fencing.daemon(node)?.boot.clone()
+/// The nodes that should be members.
+pub(super) fn expected_nodes(cib: &Cib) -> impl Iterator<Item = &str> {
+    node_states(cib).filter(|state| state.attr("expected") == Some("member")).filter_map(|state| state.attr("uname"))
 }
 
-pub(super) fn nodes_where(context: &Context, is_meant: impl Fn(&RestartStage) -> bool) -> BTreeSet<String> {
+fn nodes_where(context: &Context, is_meant: impl Fn(&RestartStage) -> bool) -> BTreeSet<String> {
     context.shared.restarts.iter().filter(|(_, restart)| is_meant(&restart.stage)).map(|(node, _)| node.clone()).collect()
 }
 
-pub(super) fn set_stage(context: &mut Context, node: &str, stage: RestartStage) {
+fn set_stage(context: &mut Context, node: &str, stage: RestartStage) {
     if !matches!(stage, RestartStage::Awaited { .. }) && newest_attribute(context, node, AWAITED_DAEMON).is_some() {
         set_transient_attribute(context, node, AWAITED_DAEMON, None);
     }

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use super::Overview;
 use crate::core::RemoteState;
-use crate::core::members::older_nodes;
 
 impl Overview<'_> {
     /// The nodes whose new daemons have yet to probe their connections. Until then the scheduler takes their remote nodes for lost, and
@@ -16,7 +15,7 @@ impl Overview<'_> {
                 .host()
                 .filter(|host| self.context.members.online().has(host) && document.history(host, remote.name()).is_none())
         });
-        hosts.map(str::to_owned).chain(older_nodes::returned_daemons(self.context)).collect()
+        hosts.map(str::to_owned).collect()
     }
 
     /// Whether probes have yet to find the resources on a node whose daemon has returned, or on a remote node that is connected again.

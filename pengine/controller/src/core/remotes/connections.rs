@@ -13,7 +13,6 @@ use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_tran
 use crate::core::configurator::{ConfigurationChange, ConfiguratorInput, PendingChange};
 use crate::core::context::Context;
 use crate::core::executor::ExecutorInput;
-use crate::core::members::older_nodes::{kept_remote, restore_attributes};
 use crate::core::open_commands::Purpose;
 use crate::core::operation::REPORTED_FAILURE;
 use crate::core::shared::{RemotesChange, SharedChange};
@@ -184,13 +183,7 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     let before = context.remote(node);
     let was_up = before.is_some_and(|remote| remote.is_up());
     let known_run = before.and_then(|remote| remote.run());
-    let kept = match (&greeting, known_run) {
-        (Some(greeting), None) => {
-            kept_remote(&context.shared, &operation.node, node).filter(|kept| kept.run == greeting.run).cloned()
-        }
-        _ => None,
-    };
-    let has_restarted = kept.is_none() && greeting.as_ref().is_some_and(|greeting| known_run != Some(&greeting.run));
+    let has_restarted = greeting.as_ref().is_some_and(|greeting| known_run != Some(&greeting.run));
     // A probe could take what a failed stop has left for stopped (REMOTE-30).
     let stays_failed = |history| !has_restarted && has_failed_stop(history) && !has_pending_stop(history);
     // Only the channel was interrupted, so the cluster still knows what runs there, even where it may not probe (NODE-51).
@@ -221,9 +214,6 @@ fn connected(context: &mut Context, operation: &Operation, result: &CallResult) 
     set_paused(context, node, None);
     if was_up && has_restarted {
         drop_attributes(context, node);
-    }
-    if let Some(mut kept) = kept {
-        restore_attributes(context, node, &mut kept.state);
     }
     for instance in stopping {
         stop_again(context, node, instance);

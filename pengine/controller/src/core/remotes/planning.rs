@@ -11,7 +11,6 @@ use super::state::RemoteState;
 use crate::core::attributes::{newest_attribute, number};
 use crate::core::context::Context;
 use crate::core::executor::failure_counts::clear_fail_counts;
-use crate::core::members::older_nodes::kept_remote;
 use crate::core::open_commands::Purpose;
 use crate::core::shared::{RemotesChange, SharedChange};
 use crate::core::{AgentCall, Operation, Work, base_name};
@@ -82,7 +81,6 @@ pub(in crate::core) fn allow_reconnection(context: &Context, operation: &mut Ope
     let was_host = || {
         let listed = newest_attribute(context, &operation.node, FORMER_REMOTES);
         listed.is_some_and(|remotes| remotes.split(' ').any(|remote| remote == operation.resource))
-            || kept_remote(&context.shared, &operation.node, &operation.resource).is_some()
     };
     let is_host = || context.host_of(&operation.resource).map_or_else(was_host, |host| host == operation.node);
     // Two nodes may remember the connection, if one has taken it over from the other before it crashed, too.

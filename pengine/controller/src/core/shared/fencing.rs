@@ -34,7 +34,7 @@ pub struct SharedFencing {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinedDaemon {
     pub run: String,
-    /// A text that changes with each boot of its machine. Version 0.1.0 tells none.
+    /// A text that changes with each boot of its machine.
     #[serde(default)]
     pub boot: Option<String>,
     pub has_watchdog: bool,
@@ -60,7 +60,7 @@ pub enum FencingChange {
     Returned(String),
     /// The history of one target is dropped, or that of all.
     HistoryCleared(Option<String>),
-    /// This node counts as fenced by its watchdog. Its daemon may go on, if it ran nothing. Nodes before version 0.1.2 can't read this.
+    /// This node counts as fenced by its watchdog. Its daemon may go on, if it ran nothing.
     WatchdogExpired(String),
     /// A node that counts as unfenced may be cut off. No node is doubted while one before version 0.1.3 is online.
     Doubted(String),
@@ -212,10 +212,5 @@ impl SharedFencing {
     /// Lets each wait for the watchdog of a lost node begin anew.
     pub fn renew_waits_for_watchdogs(&mut self) {
         self.active.iter_mut().for_each(Fencing::renew_wait_for_watchdog);
-    }
-
-    /// What stays true under a coordinator that doesn't keep this state.
-    pub(super) fn without_active(&self) -> Self {
-        Self { active: Vec::new(), doubted: BTreeSet::new(), ..self.clone() }
     }
 }

@@ -14,8 +14,6 @@ mod successions;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde::{Deserialize, Serialize};
-
 pub use attribute_copies::Progress;
 pub(crate) use attribute_copies::{AttributeCopies, AttributeCopy};
 pub use attributes::{Attribute, NodeAttributes};
@@ -23,7 +21,8 @@ pub use deadline::Deadline;
 pub use fencing::{FencingChange, JoinedDaemon, SharedFencing};
 pub use notifications::{ActionKey, NotificationChange, OwedNotifications, OwedStep, TransitionKey};
 pub use remotes::{RemotesChange, SharedRemotes};
-pub use restarts::{DaemonRestart, DelayedAttribute, KeptFailure, KeptRemote, KeptState, ReportCount, RestartStage};
+pub use restarts::{DaemonRestart, ReportCount, RestartStage};
+use serde::{Deserialize, Serialize};
 pub use successions::Successions;
 
 use super::attributes::transient_attributes;
@@ -109,7 +108,7 @@ pub enum StartWait {
     Over,
 }
 
-/// A change that all nodes make. Nodes before version 5 of the protocol ignore it.
+/// A change that all nodes make. A node of 0.1.3 drops a whole batch that has an unknown variant, so add only fields, with defaults.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SharedChange {
     /// A run of a daemon coordinates from now on. Deadlines follow its clock.
@@ -136,18 +135,15 @@ pub enum SharedChange {
     StartWait(StartWait),
     CorosyncMembers(BTreeSet<String>),
     StopOrder(Vec<String>),
-    /// Nodes before version 6 of the protocol can't read this one.
     Removals(Vec<RemovalUndo>),
-    /// Nor can they read this one.
     Restart {
         node: String,
         restart: DaemonRestart,
     },
-    /// A node has got the attributes of a newer memo. No copy is offered while a node before version 0.1.3 is online.
+    /// A node has got the attributes of a newer memo.
     CopyAccepted {
         node: String,
     },
-    /// Nodes before version 0.1.3 can't read this one.
     DueRestarts(BTreeSet<DueRestart>),
     /// Only nodes that run remote nodes can read this one.
     Remotes(RemotesChange),
@@ -236,35 +232,11 @@ impl SharedState {
         self.start_wait == StartWait::Over
     }
 
-    /// Keeps the coordinator from probing a node whose daemon continues. The wait goes on until the coordinator counts that node as online,
+    /// Keeps a coordinator of 0.1.3 from probing a node whose daemon continues. The wait goes on until the coordinator counts that node as online,
     /// because the daemon may crash again before that.
     pub(crate) fn forgo_probes_of(&mut self, node: &str) {
         if let Some(DaemonRestart { stage: RestartStage::Awaited { boot, .. }, .. }) = self.restarts.get_mut(node) {
             *boot = None;
         }
-    }
-
-    /// Lets no daemon continue, because an older node has joined. One that is awaited gets its attributes back from its memo.
-    pub fn forget_pauses(&mut self) {
-        self.remotes.reconnections.clear();
-        self.remotes.monitors.clear();
-        self.copies = AttributeCopies::default();
-        self.successions = Successions::default();
-        self.fencing.doubted.clear();
-        // Beside an older node these changes are not shared, so the entries would never be removed.
-        self.due_restarts.clear();
-        for node in std::mem::take(&mut self.reports).keys() {
-            self.forgo_probes_of(node);
-        }
-    }
-
-    /// Forgets the crashes of daemons, which would go out of date beside nodes that can't be told about them.
-    pub fn forget_restarts(&mut self) {
-        self.restarts.clear();
-    }
-
-    /// Forgets what would go out of date under a coordinator that doesn't keep this state.
-    pub fn forget_current(&mut self) {
-        *self = Self { start_wait: StartWait::Over, fencing: self.fencing.without_active(), ..Self::default() };
     }
 }

@@ -63,14 +63,6 @@ impl OwedNotifications {
         self.0.iter().find(|(key, _)| key == transition).map(|(_, steps)| steps)
     }
 
-    /// The notifications that have not succeeded yet.
-    pub(crate) fn operations(&self) -> impl Iterator<Item = &Operation> {
-        self.0.iter().flat_map(|(_, steps)| steps.values()).filter_map(|step| match step {
-            OwedStep::Notification { operation, .. } => Some(&**operation),
-            OwedStep::Pseudo { .. } | OwedStep::Action => None,
-        })
-    }
-
     /// Adds what another node knew when all daemons crashed. A step that either has seen succeed is no longer owed.
     pub(crate) fn combine(&mut self, theirs: &Self) {
         for (key, steps) in &mut self.0 {

@@ -1,8 +1,7 @@
 //! What the cluster remembers about a node whose daemon has crashed (NODE-50).
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 
 use super::Deadline;
 use crate::core::StateChange;
@@ -28,66 +27,28 @@ pub struct DaemonRestart {
 }
 
 /// How far the recovery from the last crash has come.
+///
+/// Nodes of 0.1.3 can't read a stage without `kept`, and their memos and saved controllers have it. We only carry it along.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RestartStage {
     /// The cluster waits for the next daemon.
     Awaited {
         until: Deadline,
-        /// The boot of the machine at the crash. It is cleared if `kept` must not be restored, as for a daemon that continues.
+        /// A coordinator of 0.1.3 probes the node if its daemon returns in this boot. So it is cleared for a daemon that continues.
         boot: Option<String>,
-        /// Empty unless the cluster has older nodes.
-        kept: KeptState,
+        kept: Value,
     },
-    /// Only with older nodes: the next daemon has joined, and the cluster finds out what runs on its node.
+    /// Only a coordinator of 0.1.3 gets here. For us it is the same as `Over`.
     Probing {
-        kept: KeptState,
+        kept: Value,
     },
     Over,
 }
 
-/// What a cluster with older nodes knew about the node, and probes can't find out again.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptState {
-    /// The transient attributes, until the node has them again.
-    pub(crate) attributes: BTreeMap<String, String>,
-    /// The names of the private ones among them.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub(crate) private: BTreeSet<String>,
-    /// The attributes whose changes are delayed.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) delayed: BTreeMap<String, DelayedAttribute>,
-    /// The last failures, by the names of their histories.
-    pub(crate) failures: BTreeMap<String, KeptFailure>,
-    /// The primitives that have to restart there.
-    pub(crate) restarts: BTreeSet<String>,
-    /// The remote nodes that it was connected to. Only its memo has them, for the case that no other daemon remembers them.
-    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) remotes: BTreeMap<String, KeptRemote>,
-}
-
-/// The attributes of a remote node. They last as long as its daemon runs (REMOTE-32).
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptRemote {
-    /// The run of its daemon.
-    pub(crate) run: String,
-    pub(crate) state: KeptState,
-}
-
-/// An attribute whose changes are delayed.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct DelayedAttribute {
-    pub(crate) delay_ms: u64,
-    /// The node's newest value, which may still wait. None is a removal.
-    pub(crate) newest: Option<String>,
-}
-
-/// The last failure of an instance.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptFailure {
-    /// The attributes of its entry in the history.
-    pub(crate) entry: BTreeMap<String, String>,
-    /// No result came after it, so the instance is still failed or blocked.
-    pub(crate) is_newest: bool,
+impl RestartStage {
+    pub(crate) fn awaited(until: Deadline) -> Self {
+        Self::Awaited { until, boot: None, kept: json!({ "attributes": {}, "failures": {}, "restarts": [] }) }
+    }
 }
 
 impl DaemonRestart {

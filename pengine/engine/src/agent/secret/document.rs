@@ -19,7 +19,6 @@ pub(crate) type NewValue = (ElementId, String, String);
 /// A masked value for which no secret is known. If it were saved, an agent would get the mask as its password.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("'{name}' of {owner} is masked, and the real value is unknown; replace the mask with the real value")]
-#[doc(hidden)]
 pub struct MaskedValue {
     /// The id of the resource, alert, node or set.
     pub owner: String,

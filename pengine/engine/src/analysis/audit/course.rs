@@ -55,7 +55,6 @@ pub struct Course {
     /// Whether there is quorum at the end.
     pub has_quorum: bool,
     /// The containers of bundle nodes that are active at the end, with their hosts.
-    #[doc(hidden)]
     pub containers: BTreeSet<(String, String)>,
     /// Where the services were at first.
     pub(crate) first_places: Places,

@@ -29,6 +29,25 @@ mod verdict;
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
+pub use caveats::Caveat;
+use environment::{Environment, cluster_nodes};
+use failed_stops::{Aftermath, FailedStops};
+use faults::Faults;
+use monitors::Unnoticed;
+pub use outcome::{AuditReport, Disturbance, Move, Reduction, ScenarioReport, SingleNode, SinglePoint};
+#[cfg(feature = "check")]
+pub(crate) use premises::has_live_state;
+pub use premises::{Assumption, Premises};
+pub(crate) use remedies::AuditRemedy;
+pub use scenario::Scenario;
+use scope::{ExcerptScope, Scope};
+use services::Services;
+pub(crate) use services::service_of;
+pub use stability::End;
+use stability::{FirstState, StableState, forget_restart_digests, run_observed, run_until_stable};
+pub use verdict::{Cause, StuckPlan, Verdict, WeakPoint};
+
+pub use super::careful::AvoidableLoss;
 use crate::analysis::fencing::FenceSetup;
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::SimulateError;
@@ -36,26 +55,6 @@ use crate::cib::Cib;
 use crate::model::{Cluster, NodeMembership, Settings};
 use crate::plan::known_histories::has_rules;
 use crate::schedule::{Baseline, Configuration, Excerpt, Missing, Snapshot, TRIES};
-
-pub use super::careful::AvoidableLoss;
-pub use caveats::Caveat;
-pub use outcome::{AuditReport, Disturbance, Move, Reduction, ScenarioReport, SingleNode, SinglePoint};
-pub use premises::{Assumption, Premises};
-pub use scenario::Scenario;
-pub use stability::End;
-pub use verdict::{Cause, StuckPlan, Verdict, WeakPoint};
-
-use environment::{Environment, cluster_nodes};
-use failed_stops::{Aftermath, FailedStops};
-use faults::Faults;
-use monitors::Unnoticed;
-#[cfg(feature = "check")]
-pub(crate) use premises::has_live_state;
-pub(crate) use remedies::AuditRemedy;
-use scope::{ExcerptScope, Scope};
-use services::Services;
-pub(crate) use services::service_of;
-use stability::{FirstState, StableState, forget_restart_digests, run_observed, run_until_stable};
 
 /// The version of the output format. It grows when a field goes away or changes its meaning, not when one is added.
 pub const FORMAT: u32 = 1;
@@ -193,9 +192,8 @@ impl Audit {
     }
 
     /// The stable state that the scenarios begin with, and what is assumed for it.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn assumed_state(&self) -> (&Cib, &[Assumption]) {
+    #[cfg(test)]
+    pub(crate) fn assumed_state(&self) -> (&Cib, &[Assumption]) {
         (&self.cib, &self.assumptions)
     }
 

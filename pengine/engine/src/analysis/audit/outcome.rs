@@ -233,12 +233,6 @@ impl AuditReport {
 
     /// Whether the cluster is stable at the start with all its services, and passes every scenario. [`Verdict::sound`](super::Verdict::sound)
     /// also asks whether the services have their primaries.
-    #[must_use]
-    #[deprecated(note = "use `Verdict::sound`, which is what `pengine audit` reports")]
-    pub fn is_sound(&self) -> bool {
-        self.passes()
-    }
-
     pub(super) fn passes(&self) -> bool {
         let all_run = !self.services.is_empty() && self.stopped.is_empty();
         self.start == End::Settled && all_run && self.scenarios.iter().all(ScenarioReport::is_sound)

@@ -32,9 +32,7 @@ pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
 pub use placement::Relocation;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
-pub use placement::repair::AvoidableLoss;
-#[doc(hidden)]
-pub use placement::repair::MAKE_ROOM;
+pub use placement::repair::{AvoidableLoss, MAKE_ROOM};
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};

@@ -58,7 +58,6 @@ impl<'c> Bystanders<'c> {
 
 /// The texts of two configurations without what their differences don't concern. A check finds all errors that the change adds in
 /// these, too. It may find more, and word them differently. None if the whole configurations have to be checked.
-#[doc(hidden)]
 #[must_use]
 pub fn changed_parts(before: &Cib, after: &Cib) -> Option<[String; 2]> {
     let bystanders = Bystanders::of_change(before, after)?;

@@ -14,7 +14,6 @@ use crate::model::Severity;
 /// The findings that a change adds. The typos that it writes are errors among them. Rules are also compared with the attributes
 /// that nodes have in `state`, or else in `before`.
 #[must_use]
-#[doc(hidden)]
 pub fn check_change(before: &str, after: &str, state: Option<&Cib>, now: i64) -> Vec<Finding> {
     // The caller learns elsewhere that a text is no CIB.
     let (Ok(old_cib), Ok(new_cib)) = (Cib::parse(before), Cib::parse(after)) else { return Vec::new() };
@@ -81,7 +80,6 @@ fn check_ended_monitors(collector: &mut FindingCollector<'_>, before: &Document<
 
 /// Says so if the cluster knows no ticket with this name, but a similar one.
 #[must_use]
-#[doc(hidden)]
 pub fn ticket_typo(cib: &Cib, ticket: &str) -> Option<String> {
     let known = known_tickets(cib);
     let meant = nearest_of_few(ticket, known.keys().map(String::as_str)).filter(|_| !known.contains_key(ticket))?;

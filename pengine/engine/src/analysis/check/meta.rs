@@ -3,10 +3,11 @@
 use roxmltree::Node;
 use rustc_hash::FxHashSet;
 
+use super::Code;
+use super::collector::FindingCollector;
 use super::vocabulary::{
     Concern, Home, OPERATION_SETTINGS, home_of, is_one_of, is_option, meant_meta_attribute, meta_attribute, shortened_score,
 };
-use super::{Code, collector::FindingCollector};
 use crate::base::spelling::{has_typographic_quotes, nearest, suggestion};
 use crate::cib::{ON_FAIL, parse_bool};
 
@@ -181,14 +182,12 @@ fn check_node_attribute<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d,
 
 /// Whether the cluster reads a meta-attribute with this name.
 #[must_use]
-#[doc(hidden)]
 pub fn is_meta_attribute(name: &str) -> bool {
     meta_attribute(name).is_some()
 }
 
 /// Says so if the name of a node attribute is similar to one of the cluster's switches.
 #[must_use]
-#[doc(hidden)]
 pub fn node_attribute_doubt(name: &str) -> Option<String> {
     let meant = nearest(name, NODE_SWITCHES.into_iter())?;
     Some(format!("the node attribute '{name}' has no special meaning to the cluster{}", suggestion(Some(meant))))
@@ -196,14 +195,12 @@ pub fn node_attribute_doubt(name: &str) -> Option<String> {
 
 /// Says what is wrong with the value of a node attribute, if anything is.
 #[must_use]
-#[doc(hidden)]
 pub fn node_attribute_problem(name: &str, value: &str) -> Option<String> {
     let is_wrong = NODE_SWITCHES.contains(&name) && parse_bool(value).is_none();
     is_wrong.then(|| format!("'{value}' is not a valid value for {name}, and is treated as false; write true or false"))
 }
 
 /// Says why a parameter or an attribute can't have this name. Agents get `NAME=VALUE`, and would read another name and value.
-#[doc(hidden)]
 #[must_use]
 pub fn name_problem(name: &str) -> Option<String> {
     // What follows may be a password.

@@ -42,8 +42,21 @@ mod vocabulary;
 
 use std::borrow::Cow;
 
+pub(crate) use bystanders::Bystanders;
+pub use bystanders::changed_parts;
+pub use change::{check_change, ticket_typo};
+pub use code::Code;
+use collector::FindingCollector;
+use constraint_view::ConstraintView;
+pub use finding::{Finding, Findings, Place};
+#[cfg(feature = "configure")]
+pub use language::check_language;
+pub use meta::{is_meta_attribute, name_problem, node_attribute_doubt, node_attribute_problem};
+pub use monitors::unmonitored;
 use roxmltree::Document;
 use rustc_hash::FxHashMap;
+pub use vocabulary::is_option;
+pub(crate) use vocabulary::{Home, home_of};
 
 use crate::analysis::careful::is_of_pengined;
 use crate::analysis::fencing::FenceSetup;
@@ -51,27 +64,6 @@ use crate::cib::{Cib, CibError, ElementRef, FEATURE_SET, parse_document};
 use crate::model::Settings;
 use crate::read::constraints;
 use crate::schedule::Snapshot;
-
-pub(crate) use bystanders::Bystanders;
-#[doc(hidden)]
-pub use bystanders::changed_parts;
-#[doc(hidden)]
-pub use change::{check_change, ticket_typo};
-pub use code::Code;
-pub use finding::{Finding, Findings, Place};
-#[cfg(feature = "configure")]
-pub use language::check_language;
-#[doc(hidden)]
-pub use meta::{is_meta_attribute, name_problem, node_attribute_doubt, node_attribute_problem};
-#[doc(hidden)]
-pub use monitors::unmonitored;
-#[doc(hidden)]
-pub use vocabulary::is_option;
-
-pub(crate) use vocabulary::{Home, home_of};
-
-use collector::FindingCollector;
-use constraint_view::ConstraintView;
 
 /// The provider of agents that are part of a program which embeds the controller.
 pub(crate) const CALLER: &str = "caller";
@@ -100,7 +92,6 @@ pub fn check(text: &str, now: i64) -> Result<Findings, CibError> {
 /// # Errors
 ///
 /// If the text is not XML.
-#[doc(hidden)]
 pub fn check_parsed(text: &str, cib: &Cib, now: i64) -> Result<Findings, CibError> {
     let text = without_status(text, cib);
     let document = parse_document(&text)?;
@@ -126,7 +117,6 @@ pub(crate) fn check_stored(text: &str, now: i64) -> Result<Findings, CibError> {
 }
 
 /// Whether a configuration has resources, but neither nodes nor the fence device that it needs. Guides print such parts.
-#[doc(hidden)]
 #[must_use]
 pub fn is_part_without_fencing(cib: &Cib, now: i64) -> bool {
     cib.section("nodes").is_none_or(|nodes| nodes.children().next().is_none())
@@ -233,7 +223,6 @@ pub fn new_findings(before: &str, after: &str, now: i64) -> Vec<Finding> {
 }
 
 /// The same for what [`check_structure`] finds.
-#[doc(hidden)]
 #[must_use]
 pub fn new_structure_findings(before: &str, after: &str) -> Vec<Finding> {
     only_in_second(before, after, check_structure)

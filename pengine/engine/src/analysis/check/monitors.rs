@@ -9,7 +9,6 @@ use crate::plan::recurring::recurs;
 use crate::schedule::Snapshot;
 
 /// The primitives without a recurring monitor. That may be meant, so it is no finding.
-#[doc(hidden)]
 #[must_use]
 pub fn unmonitored(cib: &Cib, now: i64) -> BTreeSet<String> {
     let settings = Settings { now, ..Settings::default() };

@@ -198,7 +198,6 @@ pub(super) fn accepts(name: &str, text: &str) -> Option<bool> {
 
 /// Whether this is a cluster option, of the current or an old schema.
 #[must_use]
-#[doc(hidden)]
 pub fn is_option(name: &str) -> bool {
     all_options().any(|known| known == name) || OLD_OPTIONS.contains(&name)
 }

@@ -12,8 +12,20 @@ mod watchdog;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bans::{Ban, Locations};
+use device::Device;
 use indexmap::{IndexMap, IndexSet};
+pub(crate) use levels::Levels;
+#[cfg(feature = "check")]
+pub(crate) use levels::level_devices;
+pub use race::{RACE_DELAY_MS, Race};
+pub use release::{ReleaseStage, stop_timeout_ms};
 use rustc_hash::FxBuildHasher;
+pub use targets::{Delay, DeviceUse};
+#[cfg(feature = "check")]
+pub(crate) use targets::{by_node, listed_nodes};
+pub(crate) use watchdog::{MISSING_WATCHDOG, lacks_watchdog};
+pub use watchdog::{UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogObstacle, watchdog_timeout_ms};
 
 use super::fence_devices::enabled_fence_devices;
 use crate::actions::unfencing_devices;
@@ -23,19 +35,6 @@ use crate::model::{Cluster, NodeId, NodeTable, ResourceId, SchedulerState, Setti
 use crate::place;
 use crate::read::{constraints, resources};
 use crate::schedule::Snapshot;
-
-use bans::{Ban, Locations};
-use device::Device;
-pub(crate) use levels::Levels;
-#[cfg(feature = "check")]
-pub(crate) use levels::level_devices;
-pub use race::{RACE_DELAY_MS, Race};
-pub use release::{ReleaseStage, stop_timeout_ms};
-pub use targets::{Delay, DeviceUse};
-#[cfg(feature = "check")]
-pub(crate) use targets::{by_node, listed_nodes};
-pub(crate) use watchdog::{MISSING_WATCHDOG, lacks_watchdog};
-pub use watchdog::{UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogObstacle, watchdog_timeout_ms};
 
 /// The means of fencing that a configuration has.
 #[derive(Debug)]
@@ -219,7 +218,6 @@ impl FenceSetup {
 
     /// The agents that may fence a node, if the configuration lets them all reboot it. None if the node may stay on, as it does when it
     /// is only cut off from its storage or its network.
-    #[doc(hidden)]
     #[must_use]
     pub fn power_agents(&self, target: &str) -> Option<BTreeSet<&str>> {
         let mut agents = BTreeSet::new();
@@ -322,7 +320,6 @@ impl FenceSetup {
     }
 
     /// The cluster nodes that only their watchdogs could fence if one node were removed.
-    #[doc(hidden)]
     #[must_use]
     pub fn needing_watchdogs_without(&self, removed: &str) -> Vec<&str> {
         let remaining = self.others(removed);

@@ -15,7 +15,6 @@ use crate::schedule::Snapshot;
 
 /// Who gets a CIB without being allowed to change it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum Audience<'n> {
     /// A user, who gets no secret.
     Reader,

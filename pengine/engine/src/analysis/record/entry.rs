@@ -10,7 +10,6 @@ pub(crate) const LAST_ENTRY: &str = "_last_0";
 
 /// One operation in the history of a resource.
 #[derive(Debug, Clone, Copy)]
-#[doc(hidden)]
 pub struct Entry<'c> {
     element: ElementRef<'c>,
     decoded: HistoryEntry<'c>,
@@ -188,11 +187,6 @@ impl<'c> Entry<'c> {
         self.transition_key().map(|key| (key.transition, key.action))
     }
 
-    /// The id of the coordinator's process that asked for the operation.
-    pub(crate) fn owner(&self) -> Option<&'c str> {
-        self.transition_key().map(|key| key.uuid())
-    }
-
     fn transition_key(&self) -> Option<TransitionKey<'c>> {
         TransitionKey::parse(self.decoded.transition_key?)
     }
@@ -200,21 +194,18 @@ impl<'c> Entry<'c> {
 
 /// The element with the last result in a history.
 #[must_use]
-#[doc(hidden)]
 pub fn last_entry(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
     history.children().find(|entry| entry.id().is_some_and(|id| id.ends_with(LAST_ENTRY)))
 }
 
 /// Whether the last result in a history is that of a failed stop.
 #[must_use]
-#[doc(hidden)]
 pub fn has_failed_stop(history: ElementRef<'_>) -> bool {
     Entry::last_in(history).is_some_and(|last| last.operation() == "stop" && last.has_failed())
 }
 
 /// Whether a history has a failure that the scheduler takes for over only because a start or promotion is the last result.
 #[must_use]
-#[doc(hidden)]
 pub fn has_healed_failure(history: ElementRef<'_>) -> bool {
     let recovery = Entry::last_in(history).filter(|last| last.is_successful("start") || last.is_successful("promote"));
     Entry::last_failure_in(history).zip(recovery).is_some_and(|(failure, recovery)| failure.call() < recovery.call())

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::cib::{Cib, ElementId, ElementRef, is_instance, parse_integer};
-
 use super::StatusSection;
+use crate::cib::{Cib, ElementId, ElementRef, is_instance, parse_integer};
 
 /// A failure to count.
 #[derive(Debug, Clone, Copy)]
@@ -59,15 +58,12 @@ pub fn last_failure_entry(history: &str) -> String {
 }
 
 /// The transient attribute in which our controller notes that a node could not be fenced.
-#[doc(hidden)]
 pub const FAILED_FENCING: &str = "#failed-fencing";
 /// The transient attribute that a lost node has while `pengined` waits for its crashed daemon (NODE-50).
-#[doc(hidden)]
 pub const AWAITED_DAEMON: &str = "#awaited-daemon";
 
 /// The nodes that have a transient attribute, such as [`FAILED_FENCING`].
 #[must_use]
-#[doc(hidden)]
 pub fn nodes_with_attribute(cib: &Cib, attribute: &str) -> BTreeSet<String> {
     let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
     let states = states.filter(|state| {
@@ -87,7 +83,6 @@ pub fn remembers_failures(attribute: &str, resource: &str) -> bool {
 
 /// How the attribute of a source begins that lists the targets to which a live migration was refused, with blanks between them. The
 /// resource's id follows.
-#[doc(hidden)]
 pub const REFUSED_MIGRATION: &str = "#migration-refused-";
 
 /// How the transient attribute begins that says that a start has failed on a node. It outlasts `failure-timeout`. The primitive follows.

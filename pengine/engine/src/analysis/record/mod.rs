@@ -10,33 +10,25 @@ mod loss;
 mod outcome;
 mod parts;
 mod remotes;
-mod restored_failure;
 mod section;
 mod tickets;
 
-#[doc(hidden)]
-pub use crate::actions::digest::WITHHELD;
-pub use crate::actions::digest::parameter_digest;
-pub use crate::cib::is_instance;
-#[doc(hidden)]
-pub use crate::read::history::result::EntryResult;
-pub use crate::read::status::attributes::REPORTED_CAPACITY;
 pub(crate) use entry::LAST_ENTRY;
-#[doc(hidden)]
 pub use entry::{Entry, has_failed_stop, has_healed_failure, last_entry};
-#[doc(hidden)]
-pub use failure::{AWAITED_DAEMON, COLD_START, FAILED_FENCING, FAILED_START, LAST_PRIMARY, nodes_with_attribute};
-pub use failure::{Failure, REFUSED_MIGRATION, last_failure_entry, remembers_failures};
+pub use failure::{
+    AWAITED_DAEMON, COLD_START, FAILED_FENCING, FAILED_START, Failure, LAST_PRIMARY, REFUSED_MIGRATION, last_failure_entry,
+    nodes_with_attribute, remembers_failures,
+};
 pub use histories::{History, HistoryId};
-#[doc(hidden)]
 pub use loss::LossRecord;
 pub(crate) use outcome::OWN_ORIGIN;
 pub use outcome::{Outcome, ParameterDigest, TransitionKey};
-#[doc(hidden)]
 pub use parts::Parts;
-#[doc(hidden)]
 pub use remotes::{ConfiguredRemote, configured_remotes, guest_of, is_bundle_node, is_made_for};
-#[doc(hidden)]
-pub use section::OUTDATED;
-pub use section::{AgentName, StateError, StatusSection};
+pub use section::{AgentName, OUTDATED, StateError, StatusSection};
 pub use tickets::{TicketStates, known_tickets, ticket_states};
+
+pub use crate::actions::digest::{WITHHELD, parameter_digest};
+pub use crate::cib::is_instance;
+pub use crate::read::history::result::EntryResult;
+pub use crate::read::status::attributes::REPORTED_CAPACITY;

@@ -7,7 +7,6 @@ use crate::read::history::matching::base_name;
 
 /// The primitives of a resource.
 #[derive(Debug, Clone)]
-#[doc(hidden)]
 pub struct Parts<'c> {
     /// Those that are named or configured.
     primitives: Vec<&'c str>,

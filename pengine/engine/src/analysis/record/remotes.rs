@@ -9,7 +9,6 @@ const MOST_REPLICAS: usize = 1_000;
 
 /// A remote, guest or bundle node of a configuration.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct ConfiguredRemote {
     /// Its name, which is also that of its connection.
     pub name: String,
@@ -21,7 +20,6 @@ pub struct ConfiguredRemote {
 
 /// The remote, guest and bundle nodes that the resources below the root of a CIB define.
 #[must_use]
-#[doc(hidden)]
 pub fn configured_remotes(root: ElementRef<'_>) -> Vec<ConfiguredRemote> {
     let resources = root.child("configuration").and_then(|configuration| configuration.child("resources"));
     let guest = |name: &str| ConfiguredRemote { name: name.to_owned(), is_guest: true, container: None };
@@ -48,7 +46,6 @@ pub fn configured_remotes(root: ElementRef<'_>) -> Vec<ConfiguredRemote> {
 /// Whether the scheduler makes a primitive with this name for a resource: the connection of a guest, or a container, address or
 /// connection of a bundle.
 #[must_use]
-#[doc(hidden)]
 pub fn is_made_for(primitive: &str, resource: ElementRef<'_>) -> bool {
     if resource.name() != "bundle" {
         return guest_of(resource) == Some(primitive);
@@ -72,14 +69,12 @@ fn suffix_in<'p>(primitive: &'p str, bundle: ElementRef<'_>) -> Option<&'p str> 
 
 /// Whether a node is the one inside a container of a bundle.
 #[must_use]
-#[doc(hidden)]
 pub fn is_bundle_node(cib: &Cib, node: &str) -> bool {
     cib.section("resources").into_iter().flat_map(|all| all.children_named("bundle")).any(|bundle| is_made_for(node, bundle))
 }
 
 /// The guest node that a resource launches.
 #[must_use]
-#[doc(hidden)]
 pub fn guest_of(launcher: ElementRef<'_>) -> Option<&str> {
     let pairs = launcher.children_named("meta_attributes").flat_map(ElementRef::children);
     pairs.filter(|pair| pair.attr("name") == Some("remote-node")).filter_map(|pair| pair.attr("value")).last()

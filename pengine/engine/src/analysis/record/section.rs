@@ -2,13 +2,11 @@
 
 use rustc_hash::FxHashMap;
 
-use crate::cib::{Cib, ElementId, ElementRef, Tree, edit, is_true, parse_integer, xml_id};
-
 use super::configured_nodes::ConfiguredNodes;
 use super::histories::{Histories, HistoryId, lists};
+use crate::cib::{Cib, ElementId, ElementRef, Tree, edit, is_true, parse_integer, xml_id};
 
 /// A value for digests that matches no parameters.
-#[doc(hidden)]
 pub const OUTDATED: &str = "outdated";
 
 /// A status section with an index that every change updates.

@@ -5,7 +5,6 @@ mod zone;
 
 use jiff::ToSpan;
 use jiff::civil::{Date, ISOWeekDate};
-
 pub use zone::{TimeZone, TimeZoneError};
 
 /// Parses a date with an optional time, and returns seconds since the epoch. A time without a date is on the day of `now`, and one
@@ -17,7 +16,6 @@ pub fn parse_epoch_seconds(text: &str, now: i64) -> Option<i64> {
 
 /// The same for a time in the configuration of a cluster in this zone (CIB-72).
 #[must_use]
-#[doc(hidden)]
 pub fn parse_configured_time(text: &str, now: i64, zone: &TimeZone) -> Option<i64> {
     DateTime::parse(text, now, zone).map(DateTime::epoch_seconds)
 }

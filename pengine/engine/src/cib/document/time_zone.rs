@@ -4,7 +4,6 @@ use super::Cib;
 use crate::cib::{DateTime, ElementRef, TimeZone};
 
 /// The attribute of `status` that has the zone. Pacemaker's schemas allow any attribute there, but not on the root.
-#[doc(hidden)]
 pub const TIME_ZONE: &str = "pengine-time-zone";
 
 impl Cib {

@@ -6,14 +6,13 @@ mod sets;
 mod stickiness;
 mod switch;
 
-use super::{ElementId, ElementRef, Tree};
-
 pub use ids::{Ids, OPTIONS_SET, is_id};
 pub use moves::{Move, MoveKind, MoveLimits, add_move, moves, remove_moves};
 pub use sets::{Sets, pairs_named};
 pub use stickiness::{FIRST_STICKINESS, add_first_stickiness, has_chosen_stickiness, keep_first_stickiness};
-#[doc(hidden)]
 pub use switch::{IS_MANAGED, Switch, TARGET_ROLE, keep_switches};
+
+use super::{ElementId, ElementRef, Tree};
 
 /// Returns a section of the configuration below the `cib` element, and adds it if it is missing. `configuration` is the configuration
 /// itself.

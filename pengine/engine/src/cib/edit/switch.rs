@@ -5,7 +5,6 @@ use crate::cib::{ElementId, ElementRef, Tree, is_true};
 
 /// A meta-attribute that is on by default, and that the parts of a resource inherit.
 #[derive(Debug)]
-#[doc(hidden)]
 pub struct Switch {
     name: &'static str,
     on: &'static str,
@@ -16,7 +15,6 @@ pub struct Switch {
 }
 
 /// Whether a resource may run.
-#[doc(hidden)]
 pub const TARGET_ROLE: Switch = Switch {
     name: "target-role",
     on: "Started",
@@ -25,7 +23,6 @@ pub const TARGET_ROLE: Switch = Switch {
     parts_override: true,
 };
 /// Whether the cluster starts and stops a resource.
-#[doc(hidden)]
 pub const IS_MANAGED: Switch =
     Switch { name: "is-managed", on: "true", off: "false", means_off: |value| !is_true(value), parts_override: false };
 
@@ -52,14 +49,12 @@ impl Switch {
     /// Sets a value in the primitives whose template says the opposite, because a template takes precedence over their parents.
     fn override_templates(&self, tree: &mut Tree, resource: ElementId, value: &str) {
         let resource = tree.get(resource);
-        let section = std::iter::successors(Some(resource), |part| part.parent()).find(|part| part.name() == "resources");
-        let templates = section.into_iter().flat_map(|section| section.children_named("template"));
-        let differs = |template: &ElementRef<'_>| {
-            pairs_named(*template, "meta_attributes", self.name).next().is_some()
-                && self.is_off_in(*template) != (value == self.off)
+        let differs = |template: ElementRef<'_>| {
+            pairs_named(template, "meta_attributes", self.name).next().is_some()
+                && self.is_off_in(template) != (value == self.off)
         };
-        let opposed: Vec<&str> = templates.filter(differs).filter_map(ElementRef::id).collect();
-        let users = resource.descendants().filter(|part| part.attr("template").is_some_and(|id| opposed.contains(&id)));
+        let users =
+            resource.descendants().filter(|&part| crate::cib::ConfiguredResource::of(part).template().is_some_and(differs));
         for user in users.map(ElementRef::element_id).collect::<Vec<_>>() {
             self.set(tree, user, Some(value));
         }
@@ -83,7 +78,6 @@ impl Switch {
 }
 
 /// Lets a member that leaves a stopped or unmanaged group or clone stay stopped or unmanaged.
-#[doc(hidden)]
 pub fn keep_switches(tree: &mut Tree, whole: ElementId, member: ElementId) {
     let maintenance: (&str, fn(&str) -> bool) = ("maintenance", is_true);
     for (name, holds_back) in [(TARGET_ROLE.name, TARGET_ROLE.means_off), (IS_MANAGED.name, IS_MANAGED.means_off), maintenance] {

@@ -157,7 +157,6 @@ fn parse_number(text: &str) -> Option<f64> {
 
 /// Replaces `%0` to `%9` with submatches of a pattern. A missing submatch becomes an empty text (CIB-60).
 #[must_use]
-#[doc(hidden)]
 pub fn expand_submatches(text: &str, submatches: Option<&[String]>) -> String {
     expand(text, submatches).into_owned()
 }

@@ -3,12 +3,11 @@
 mod date;
 mod expression;
 
-use crate::base::limits::{Limits, MAX_RULE_DEPTH};
-
-use super::{ElementRef, IdScope, NameValues, parse_interval_ms};
-
 use date::LocalClock;
 pub use expression::expand_submatches;
+
+use super::{ElementRef, IdScope, NameValues, parse_interval_ms};
+use crate::base::limits::{Limits, MAX_RULE_DEPTH};
 
 /// The values that a rule can use. Missing values are undefined (CIB-38).
 #[derive(Debug, Clone, Copy)]
@@ -73,7 +72,6 @@ impl NextChange {
 }
 
 /// Whether a rule passes (CIB-43 to CIB-66). Notes in `change` when the result will change (CIB-68).
-#[doc(hidden)]
 pub fn rule_passes(rule: ElementRef<'_>, scope: IdScope<'_>, input: &RuleInput<'_>, change: &mut NextChange) -> bool {
     let mut evaluation = Evaluation { scope, input, change: NextChange::default(), conditions_left: input.most_conditions };
     let passes = evaluation.rule_passes(rule, 0);

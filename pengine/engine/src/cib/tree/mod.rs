@@ -16,10 +16,6 @@ mod watch;
 
 use std::ops::Range;
 
-use rustc_hash::FxHashMap;
-
-use crate::base::arena::{Arena, Id};
-use crate::base::passes;
 pub(in crate::cib) use assimilate::Treatment;
 use attribute::Attribute;
 use child_index::ChildIndex;
@@ -27,8 +23,12 @@ use comments::CommentPlace;
 pub(in crate::cib) use marks::Mark;
 use marks::Marks;
 use names::{NameId, Names};
+use rustc_hash::FxHashMap;
 use watch::Journal;
 pub(crate) use watch::{Change, Watch};
+
+use crate::base::arena::{Arena, Id};
+use crate::base::passes;
 
 /// The id of an element in its [`Tree`].
 pub type ElementId = Id<Element>;
@@ -38,7 +38,6 @@ type Span = Range<u32>;
 
 /// An element of a [`Tree`]. Use [`ElementRef`] to read it.
 #[derive(Debug, Clone)]
-#[doc(hidden)]
 pub struct Element {
     name: NameId,
     attributes: Range<u32>,

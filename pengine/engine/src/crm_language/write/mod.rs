@@ -37,7 +37,6 @@ pub fn write(cib: &EditableCib, options: &WriteOptions<'_>) -> String {
 
 /// Like [`write()`], but `secrets` alone says which values are hidden.
 #[must_use]
-#[doc(hidden)]
 pub fn write_hiding(cib: &EditableCib, options: &WriteOptions<'_>, secrets: Option<&SecretNames>) -> String {
     let dialect = options.dialect.unwrap_or_else(|| Dialect::of_schema(cib.schema()));
     let mut cib = cib.clone();

@@ -4,7 +4,6 @@ use super::entry::{HistoryEntry, OperationStatus, exit};
 
 /// How an operation in a history has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum EntryResult {
     /// It has begun, and has no result yet.
     Pending,

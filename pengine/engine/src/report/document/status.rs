@@ -344,7 +344,6 @@ impl ClusterStatus {
     }
 
     /// The same with the connections of guests, which lists of resources leave out.
-    #[doc(hidden)]
     #[must_use]
     pub fn primitives_with_connections(&self) -> Vec<&PrimitiveStatus> {
         let mut found = Vec::new();

@@ -45,7 +45,6 @@ pub(super) fn quorum_passage(nodes: &[String]) -> Option<Passage> {
 
 /// What has to be said with any plan for a CIB, about fencing that has failed so far or would cost the quorum.
 #[must_use]
-#[doc(hidden)]
 pub fn fencing_caveats(cib: &Cib, settings: &Settings) -> Vec<String> {
     let cluster = Snapshot::read(cib, settings).run.cluster;
     let last_voters: Vec<String> = cluster.fenced_out_of_quorum().into_iter().map(|node| cluster[node].name.clone()).collect();

@@ -16,7 +16,6 @@ pub(super) const PAUSE_S: i64 = 60;
 /// An event with all that has followed from it.
 #[derive(Debug, Clone, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-#[doc(hidden)]
 pub struct Incident {
     /// The name of its first input.
     pub input: String,

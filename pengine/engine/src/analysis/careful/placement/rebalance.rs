@@ -104,7 +104,6 @@ impl Rebalance {
     }
 
     /// The value of the attribute that asks for the moves.
-    #[doc(hidden)]
     #[must_use]
     pub fn to_attribute(&self) -> String {
         Vec::from_iter(self.moves.iter().map(|Relocation { resource, from, to }| format!("{resource},{from},{to}"))).join(" ")

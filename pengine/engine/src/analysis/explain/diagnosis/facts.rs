@@ -92,12 +92,11 @@ impl ExplainContext<'_, '_> {
     }
 
     fn place_in(&self, resource: ResourceId, name: &str, value: &str) -> Option<SettingPlace> {
-        let with_id = |id: &str| self.definition(id);
-        let element = with_id(&self.run[resource].xml_id)?;
+        let element = self.definition(&self.run[resource].xml_id)?;
         if has_setting(element, name, value) {
             return Some(SettingPlace::Resource { id: self.run[resource].xml_id.clone() });
         }
-        let template = element.attr("template").and_then(with_id)?;
+        let template = crate::cib::ConfiguredResource::of(element).template()?;
         has_setting(template, name, value).then(|| SettingPlace::Template { id: template.id().unwrap_or_default().to_owned() })
     }
 

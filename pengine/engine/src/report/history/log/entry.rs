@@ -6,7 +6,6 @@ use crate::model::PrintedKey;
 /// Something that has happened in a cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-#[doc(hidden)]
 pub struct LogEntry {
     /// When it began, in seconds since the epoch.
     pub time: i64,
@@ -20,7 +19,6 @@ pub struct LogEntry {
 /// The kinds of entries.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(tag = "event", rename_all = "snake_case"))]
-#[doc(hidden)]
 pub enum LogEvent {
     /// The node has begun a transition as the coordinator.
     Planned {
@@ -60,7 +58,6 @@ pub enum Passage {
 /// How an action has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(rename_all = "snake_case"))]
-#[doc(hidden)]
 pub enum Ending {
     /// It has not ended yet.
     #[default]
@@ -80,7 +77,6 @@ pub enum Ending {
 /// A call of an agent.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default))]
-#[doc(hidden)]
 pub struct LoggedOperation {
     /// The primitive, as the history in the CIB names it.
     pub resource: String,
@@ -114,7 +110,6 @@ pub struct LoggedOperation {
 /// An attempt to fence or unfence a node.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize), serde(default))]
-#[doc(hidden)]
 pub struct LoggedFencing {
     /// Tells it from other attempts.
     pub id: String,

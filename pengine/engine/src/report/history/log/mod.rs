@@ -15,7 +15,6 @@ pub(super) use text::{TimeSpent, interruption};
 
 /// The logs of some nodes as one.
 #[derive(Debug, Clone, Default)]
-#[doc(hidden)]
 pub struct ActionLog {
     /// Each event once, the oldest first.
     entries: Vec<LogEntry>,

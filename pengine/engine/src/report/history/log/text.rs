@@ -13,7 +13,6 @@ const SLOW_S: i64 = 10;
 /// The actions of a cluster, and the comings and goings of its nodes, the oldest first.
 #[derive(Debug, Clone, PartialEq)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
-#[doc(hidden)]
 pub struct Actions {
     format: u32,
     /// The entries.
@@ -21,7 +20,6 @@ pub struct Actions {
 }
 
 /// Returns the lines of evidence on an entry.
-#[doc(hidden)]
 pub type Clues<'c> = &'c dyn Fn(&LogEntry) -> Vec<String>;
 
 impl Actions {

@@ -1,3 +1,0 @@
-//! The choice of alert agents, under its released paths.
-
-pub use pengine_controller::alerts::{Alert, Alerts, of_event};
