@@ -10,7 +10,7 @@ use std::path::PathBuf;
 
 use clap::Parser as _;
 use pengine::Cib;
-use pengine_controller::core::PauseObstacle;
+use pengine_controller::rejection::PauseObstacle;
 
 use crate::cli::{Cli, Options};
 use crate::disk::Lock;

@@ -59,10 +59,10 @@ fn a_correct_configuration_has_no_findings() {
 
 #[test]
 fn a_missing_monitor_gets_a_note_and_is_no_finding() {
-    let output = run(&["../../../tests/answers/dead-but-shown-started.xml"], "");
+    let output = run(&["../../../tests/engine/answers/dead-but-shown-started.xml"], "");
     assert_eq!(output.status.code(), Some(0));
     assert!(String::from_utf8_lossy(&output.stderr).contains("no recurring monitor for shop, so"), "{output:?}");
-    assert_eq!(run(&["../../../tests/answers/old-failure-still-shown.xml"], "").stderr, b"");
+    assert_eq!(run(&["../../../tests/engine/answers/old-failure-still-shown.xml"], "").stderr, b"");
 }
 
 #[test]

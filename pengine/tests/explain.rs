@@ -55,7 +55,7 @@ fn answers_follow_the_schema() {
 
 #[test]
 fn answers_to_common_questions_follow_the_schema() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/answers");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/engine/answers");
     let files = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
     for file in files.filter(|path| path.extension().is_some_and(|extension| extension == "xml")) {
         let text = std::fs::read_to_string(&file).unwrap();

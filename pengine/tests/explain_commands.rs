@@ -175,7 +175,8 @@ fn commands_that_need_a_running_cluster_follow_their_help() {
             "crm" => ("crm", help_of_crm.clone()),
             program => ("crm", output_of(&format!("{program} --help-all"))),
         };
-        let text = explain(resource, &Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/answers/{name}.xml")), tool);
+        let text =
+            explain(resource, &Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/engine/answers/{name}.xml")), tool);
         assert!(text.contains(command), "{command}: {text}");
         assert!(help.contains(usage), "{command}: {help}");
     }

@@ -10,11 +10,17 @@ use pengine_control::{
     ResourceStatus, TransitionState, TransitionStatus, Version,
 };
 use pengine_testing::needs;
+use serde_json::{Value, json};
 
 const VERSION: Version = Version { admin_epoch: 0, epoch: 12, num_updates: 0 };
 
 fn line(reply: &Reply) -> String {
     serde_json::to_string(reply).unwrap()
+}
+
+/// The answer to a dry run.
+fn plan(forecast: &Value) -> String {
+    json!({"reply": "plan", "text": "", "forecast": forecast}).to_string()
 }
 
 /// A service that can run on one node.
@@ -29,15 +35,22 @@ fn cib(constraints: &str, state: &str) -> String {
     )
 }
 
-/// A daemon that accepts changes, and returns a prepared configuration for a preview of `ban` and `move`.
+/// A daemon that accepts changes, and foresees that a ban stops the service.
 fn daemon_with_one_node() -> Scripted {
     Scripted::new(|asked, _| {
         let reply = match serde_json::from_str(asked).unwrap() {
-            Request::Preview { change: Change::Resource { change: ResourceChange::Ban { .. }, .. } } => {
-                let ban = r#"<rsc_location id="l" rsc="web" node="alice" score="-INFINITY"/>"#;
-                Reply::Cib { xml: cib(ban, ""), version: VERSION }
+            Request::Change { change: Change::Resource { change: ResourceChange::Ban { .. }, .. }, dry_run: true } => {
+                let down = json!({"kind": "down", "name": "web", "resources": ["web"], "from": ["alice"], "to": [],
+                    "is_old": false, "is_auxiliary": false});
+                return plan(&json!({"outcome": {"effects": [down]}}));
             }
             Request::Preview { .. } => Reply::Cib { xml: cib("", ""), version: VERSION },
+            Request::Directories => Reply::Refused(Refusal::ShuttingDown),
+            Request::Cib { section: Some(_) } => {
+                let whole = cib("", "");
+                let section = &whole[whole.find("<configuration>").unwrap()..whole.find("</cib>").unwrap()];
+                Reply::Cib { xml: section.to_owned(), version: VERSION }
+            }
             Request::Cib { .. } => {
                 let state = r#"<node_state id="1" uname="alice" in_ccm="true" crmd="online" join="member" expected="member"/>"#;
                 Reply::Cib { xml: cib("", &format!("<status>{state}</status>")), version: VERSION }
@@ -65,27 +78,12 @@ fn a_ban_from_the_last_node_is_reported_and_made_in_scripts() {
     assert_eq!((errors(&output).as_str(), output.status.code(), changes(&daemon)), ("", Some(0), 2));
 }
 
-/// NODE-36: services that become managed on a node that has left get it fenced.
 #[test]
-fn the_end_of_a_maintenance_warns_if_it_gets_the_node_fenced() {
-    let daemon = Scripted::new(|asked, _| {
-        let managed = |state: &str| {
-            let device = r#"<primitive id="power" class="stonith" type="fence_x"/></resources>"#;
-            cib("", state).replace(r#"value="false""#, r#"value="true""#).replace("</resources>", device)
-        };
-        line(&match serde_json::from_str(asked).unwrap() {
-            Request::Preview { .. } => Reply::Cib { xml: managed(""), version: VERSION },
-            Request::Cib { .. } => {
-                let state = r#"<status><node_state id="1" uname="alice" in_ccm="false" crmd="offline" join="down" expected="down">
-                    <lrm id="1"><lrm_resources><lrm_resource id="web" class="ocf" provider="heartbeat" type="apache">
-                    <lrm_rsc_op id="web_last_0" operation="start" interval="0" call-id="1" rc-code="0" op-status="0"
-                      transition-key="1:1:0:1" transition-magic="0:0;1:1:0:1"/></lrm_resource></lrm_resources></lrm></node_state></status>"#;
-                let node = r#"uname="alice"><instance_attributes id="a"><nvpair id="m" name="maintenance" value="true"/>
-                    </instance_attributes></node>"#;
-                Reply::Cib { xml: managed(state).replace(r#"uname="alice"/>"#, node), version: VERSION }
-            }
-            _ => Reply::Changed { version: VERSION },
-        })
+fn the_end_of_a_maintenance_shows_the_warning_of_its_dry_run() {
+    let daemon = Scripted::new(|asked, _| match serde_json::from_str(asked).unwrap() {
+        Request::Change { dry_run: true, .. } => plan(&json!({"hazard": "this change causes alice to be fenced"})),
+        Request::Cib { .. } | Request::Preview { .. } => line(&Reply::Cib { xml: cib("", ""), version: VERSION }),
+        _ => line(&Reply::Changed { version: VERSION }),
     });
     for command in [&["node", "maintenance", "alice", "off"][..], &["node", "attribute", "delete", "alice", "maintenance"]] {
         let output = daemon.run(command, "");
@@ -305,18 +303,15 @@ fn each_kind_of_change_can_be_forced() {
 }
 
 #[test]
-fn a_refresh_is_a_cleanup_only_for_a_daemon_that_does_not_know_it() {
+fn a_refresh_is_no_cleanup() {
     let commands: [&[&str]; 2] =
         [&["resource", "refresh", "web", "--node", "alice"], &["shell", "resource", "reprobe", "web", "alice"]];
-    for (command, is_old) in commands.into_iter().flat_map(|command| [(command, false), (command, true)]) {
-        let daemon = Scripted::new(move |asked, _| match serde_json::from_str::<Request>(asked) {
-            Err(error) if is_old => line(&Reply::Refused(Refusal::Malformed { reason: error.to_string() })),
-            _ => line(&Reply::Changed { version: VERSION }),
-        });
+    for command in commands {
+        let daemon = Scripted::new(|_, _| line(&Reply::Changed { version: VERSION }));
         let output = daemon.run(command, "");
         assert_eq!(output.status.code(), Some(0), "{}", errors(&output));
         assert_eq!(daemon.asked()[0].trim_end(), r#"{"request":"refresh","resource":"web","node":"alice"}"#);
-        assert_eq!(changes(&daemon), usize::from(is_old));
+        assert_eq!(changes(&daemon), 0);
     }
 }
 
@@ -364,15 +359,6 @@ fn daemon_with_status(change: fn(&mut ClusterStatus)) -> Scripted {
 }
 
 #[test]
-fn the_removal_of_an_unmanaged_service_is_refused_as_its_dry_run_says() {
-    for options in [&[][..], &["--dry-run"]] {
-        let daemon = daemon_with_status(|status| status.resources[0].managed = false);
-        let output = daemon.run(&[&["configure", "delete", "web"], options].concat(), "");
-        assert!(output.status.code() == Some(1) && errors(&output).contains("are not managed: web"), "{}", errors(&output));
-    }
-}
-
-#[test]
 fn a_service_on_a_lost_node_is_not_listed_as_started() {
     let daemon = daemon_with_status(|status| {
         let name = "alice".to_owned();
@@ -395,6 +381,7 @@ fn daemon_where_web_runs(state: TransitionState, answer_change: fn() -> Reply) -
             Request::Cib { .. } | Request::Preview { .. } => Reply::Cib { xml: cib("", ""), version: VERSION },
             Request::Change { dry_run: true, .. } => Reply::Plan { text: String::new() },
             Request::Change { .. } => answer_change(),
+            Request::Directories => Reply::Refused(Refusal::ShuttingDown),
             Request::Health if was_asked.swap(true, std::sync::atomic::Ordering::Relaxed) => {
                 let full = Problem {
                     kind: ProblemKind::Other,
@@ -436,12 +423,6 @@ fn a_removal_that_fails_gives_the_true_reason() {
     };
     let (text, sent) = delete(TransitionState::Idle, || Reply::Refused(Refusal::NoQuorum), &[]);
     assert!(text.contains("without quorum") && !text.contains("not stop") && !text.contains("restored") && sent == 1, "{text}");
-
-    let (text, sent) = delete(TransitionState::Idle, next_version, &[]);
-    assert!(text.contains("web did not stop, so") && text.contains("is restored") && sent == 2, "{text}");
-
-    let (text, sent) = delete(TransitionState::Running, next_version, &["--wait", "--timeout=1s"]);
-    assert!(text.contains("web did not stop in time") && text.contains("is restored") && sent == 2, "{text}");
 
     let never = || loop {
         thread::park();

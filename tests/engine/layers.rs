@@ -252,8 +252,8 @@ fn the_library_and_the_program_use_nothing_of_the_daemon() {
 
 #[test]
 fn no_crate_has_a_circle_of_modules() {
-    // That package has the sources of the engine.
-    for folder in packages().keys().filter(|folder| *folder != "tests/support/units") {
+    // One of these has the sources of the engine. In the other, the methods of one `World` are divided among the files.
+    for folder in packages().keys().filter(|folder| !["tests/support/units", "tests/simulation"].contains(&folder.as_str())) {
         assert_eq!(tangled_modules(&root().join(folder).join("src")), [""; 0], "in {folder}");
     }
 }

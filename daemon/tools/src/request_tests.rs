@@ -5,9 +5,7 @@ use std::io::{BufRead, BufReader, Write};
 use std::os::unix::net::{UnixListener, UnixStream};
 use std::thread;
 
-use pengine_control::{
-    AgentAnswer, AgentRequest, ClusterStatus, NodeName, NodeStatus, Reply, Request, TransitionState, Version,
-};
+use pengine_control::{AgentAnswer, AgentRequest, ClusterStatus, NodeName, NodeStatus, Reply, Request, TransitionState, Version};
 use serde_json::{Value, json};
 
 use super::*;

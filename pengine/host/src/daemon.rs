@@ -10,7 +10,7 @@ use crate::agents::AgentCatalog;
 
 const PATIENCE: Duration = Duration::from_secs(10);
 
-/// None if no daemon tells, as under Pacemaker or with an older one. The usual directories apply then, and whatever needs the
+/// None if no daemon tells, as under Pacemaker. The usual directories apply then, and whatever needs the
 /// daemon reports why that doesn't answer.
 #[must_use]
 pub fn directories(socket: &Path) -> Option<Box<Directories>> {

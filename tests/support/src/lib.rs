@@ -14,6 +14,7 @@ pub mod sample;
 pub mod unclean;
 pub mod visitor;
 
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -28,6 +29,11 @@ pub use pengine_test_attributes::{cases, test};
 
 /// How long to wait for something that must happen. Machines may be slow or busy.
 pub const PATIENCE: Duration = Duration::from_secs(300);
+
+/// The directory `fixtures` of the repository.
+pub fn fixtures() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures")
+}
 
 /// Waits until a function returns something.
 pub fn wait_for<T>(what: &str, mut look: impl FnMut() -> Option<T>) -> T {

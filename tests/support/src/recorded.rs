@@ -10,7 +10,7 @@ pub fn assert_kept(recorded: &Value, kept: &Value) {
 }
 
 /// The path of something in the first value that the second one lacks.
-fn first_loss(recorded: &Value, kept: &Value) -> Option<String> {
+pub fn first_loss(recorded: &Value, kept: &Value) -> Option<String> {
     match recorded {
         Value::Object(fields) => {
             fields.iter().find_map(|(name, value)| Some(format!("/{name}{}", first_loss(value, &kept[name])?)))

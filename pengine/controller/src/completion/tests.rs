@@ -44,7 +44,8 @@ fn succeeds(expectation: &Expectation, after: State, role: &str, constraint: &st
 
 fn is_carried_out(change: ResourceChange, steps: Vec<Step>, before: State, after: State) -> bool {
     let role = if change == ResourceChange::Stop { "Stopped" } else { "Started" };
-    let mut forecast = crate::forecast::of_actions(steps);
+    let mut forecast = pengine_control::Forecast::default();
+    (forecast.actions, forecast.summary) = (steps.clone(), steps);
     forecast.problems.clone_from(&after.1);
     let change = Change::Resource { resource: "web".to_owned(), change };
     succeeds(&Expectation::new(change, observation(before), Some(&forecast)), after, role, "")

@@ -92,7 +92,7 @@ pub(crate) use known_nodes::configured_nodes;
 pub use known_nodes::{NodeList, TO_BE_REMOVED};
 pub use members::continuation::Continuation;
 pub use members::memo::{LastCopy, NodeMemo, NodeNote};
-pub use members::planned_restart::{PLANNED_RESTART, PauseObstacle};
+pub use members::planned_restart::PLANNED_RESTART;
 pub(crate) use members::work_memo::Monitor;
 pub use members::work_memo::{WorkMemo, WorkNote};
 pub use obstacles::{Obstacle, WatchdogFlaw, obstacles};

@@ -1,6 +1,7 @@
 //! Why the core refuses a call. This is the only place with words for that.
 
 mod denial;
+mod pause_obstacle;
 mod stuck_removal;
 
 use std::collections::BTreeSet;
@@ -15,6 +16,7 @@ use serde::{Deserialize, Serialize};
 use crate::verdict::{Issue, Remedy, hindrance_text, short_list};
 pub use denial::Denial;
 pub(crate) use denial::{MAX_DELAY_S, PUNCTUATION, require};
+pub use pause_obstacle::PauseObstacle;
 pub use stuck_removal::{Aftermath, StuckRemoval, Trouble, Unstoppable, stops_before_removal};
 
 /// How the reason of each refusal by access control lists begins. The released protocol has no other way to tell one.

@@ -10,6 +10,9 @@ use pengine_controller::{Controller, Error, Time};
 
 use super::{DIRECTORY, entries};
 
+/// These fields said what the daemons of other nodes understand. An embedded controller has no such peers.
+const DROPPED: [&str; 4] = ["keeps_pending_entries", "awaits_daemons", "takes_details", "kept"];
+
 fn state_of(saved: &[u8]) -> Value {
     ciborium::from_reader(&*Controller::saved_state(saved).unwrap()).unwrap()
 }
@@ -27,6 +30,9 @@ fn time_of(state: &Value) -> Time {
 fn first_loss(saved: &Value, kept: &Value) -> Option<String> {
     match (saved, kept) {
         (Value::Map(saved), Value::Map(kept)) => saved.iter().enumerate().find_map(|(index, (key, value))| {
+            if key.as_text().is_some_and(|name| DROPPED.contains(&name)) && (value.is_bool() || value.is_null()) {
+                return None;
+            }
             // A key that is no text may have new fields itself.
             let kept = if key.is_text() { kept.iter().find(|(other, _)| other == key) } else { kept.get(index) };
             let loss = kept.map_or(Some(String::new()), |kept| first_loss(key, &kept.0).or(first_loss(value, &kept.1)));

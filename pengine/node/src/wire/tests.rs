@@ -3,7 +3,7 @@
 
 use pengine_control::{Refusal, Reply};
 use pengine_controller::core::{Ask, Call, CallId, Command, RequestId, StartedInstance, Work};
-use pengine_testing::recorded::assert_kept;
+use pengine_testing::recorded::{assert_kept, first_loss};
 use serde_json::{Value, json};
 
 use super::*;
@@ -37,16 +37,31 @@ fn each_message_of_73f3cc43_is_read_and_written_alike() {
     }
 }
 
+/// Each recorded line has one entry. The second part of a join or of a call is read only together with a first part.
 #[test]
 fn the_node_sends_each_message_as_73f3cc43_does() {
-    for line in RECORDED.lines() {
-        let mut recorded: Value = serde_json::from_str(line).unwrap();
-        let ours = written(read(recorded.clone()));
+    let lines: Vec<Value> = RECORDED.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    for line in &lines {
+        let first_part = match &line["supplements"][0][1] {
+            entry if entry["Join"].is_object() => "Join",
+            entry if entry["Request"].is_object() => "Ask",
+            _ => {
+                assert_kept(line, &written(read(line.clone())));
+                continue;
+            }
+        };
+        let mut expected = line["supplements"].clone();
         // Beside its state, that release sends a second memo for still older ones.
-        if let Some(Value::Object(inheritance)) = recorded.pointer_mut("/supplements/0/1/Join/inheritance") {
+        if let Some(Value::Object(inheritance)) = expected.pointer_mut("/0/1/Join/inheritance") {
             inheritance.remove("node");
         }
-        assert_kept(&recorded, &ours);
+        let mut losses = Vec::new();
+        for partner in lines.iter().filter(|other| other["messages"][0][first_part].is_object()) {
+            let mut whole = line.clone();
+            whole["messages"] = partner["messages"].clone();
+            losses.push(first_loss(&expected, &written(read(whole))["supplements"]));
+        }
+        assert!(losses.contains(&None), "{line} loses one of {losses:?}");
     }
 }
 

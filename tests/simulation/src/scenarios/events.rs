@@ -180,7 +180,12 @@ fn nodes_agree_on_the_newest_version_that_all_speak() {
 #[test]
 fn a_node_with_an_incompatible_version_leaves() {
     for [first, last] in [[(6, 6), (7, 7)], [(7, 7), (6, 6)]] {
-        let world = of_versions([first, first, last].map(|(oldest, newest)| Some(OtherVersion::Protocol(oldest, newest))));
+        let mut world = of_versions([Some(OtherVersion::Protocol(first.0, first.1)); 3]);
+        world.stop_daemon(3);
+        world.run_for(60_000);
+        world.machine_mut(3).pretends = Some(OtherVersion::Protocol(last.0, last.1));
+        world.boot(3);
+        world.run_for(60_000);
         assert!(!world.moments("this node can't join").is_empty());
         assert_eq!(world.online(), [1, 2]);
         check_services(&world);

@@ -2,7 +2,7 @@
 
 use pengine_control::{Change, Lifetime, NodeChange, Refusal, Reply, Request, ResourceChange};
 
-use super::{POWER, mark, whole};
+use super::{POWER, mark, usual, whole};
 use crate::agents::Fault;
 use crate::site::{Site, name};
 use crate::tools::{attribute_update, node_change, replacement, resource_change};
@@ -18,6 +18,37 @@ fn move_guest(world: &mut World, node: u32) {
 fn score(world: &mut World, node: u32, value: &str) {
     world.tool(node, attribute_update("master-db", Some(value), Lifetime::Reboot, false, None));
     world.run_for(5_000);
+}
+
+fn hazard(world: &mut World, change: Change) -> String {
+    let forecast = world.details(1, Request::Change { change, dry_run: true }).unwrap().forecast.unwrap();
+    forecast.hazard.unwrap_or_default()
+}
+
+/// NODE-36: services that become managed on a node that has left get it fenced.
+#[test]
+fn a_dry_run_warns_if_the_end_of_a_maintenance_gets_the_node_fenced() {
+    let mut world = whole("");
+    let maintenance = |on| node_change(3, NodeChange::Maintenance { on });
+    world.change(1, maintenance(true));
+    assert_eq!(hazard(&mut world, maintenance(false)), "");
+    world.stop_daemon(3);
+    world.run_for(60_000);
+    assert_eq!(hazard(&mut world, mark(1)), "");
+    assert!(hazard(&mut world, maintenance(false)).starts_with("this change causes n3 to be fenced"));
+    world.change(1, maintenance(false));
+    world.run_for(10_000);
+    assert_eq!(world.fenced(), [3]);
+}
+
+#[test]
+fn a_dry_run_warns_if_fencing_is_disabled_while_a_node_is_lost() {
+    let mut world = whole("");
+    world.fault(None, "power", "reboot", Fault::Exits(1));
+    world.power_off(3);
+    world.run_for(60_000);
+    let warning = hazard(&mut world, replacement(&usual("property fencing-enabled=false")));
+    assert!(warning.starts_with("resources may still be running on n3"), "{warning}");
 }
 
 #[test]

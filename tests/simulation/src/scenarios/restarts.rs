@@ -1,7 +1,8 @@
 //! Daemons that crash, and are restarted by their service manager (NODE-50 to NODE-53).
 
 use pengine_control::{Lifetime, NodeChange, Reply, Request, ResourceChange};
-use pengine_controller::core::{PLANNED_RESTART, PauseObstacle, Terms};
+use pengine_controller::core::{PLANNED_RESTART, Terms};
+use pengine_controller::rejection::PauseObstacle;
 
 use super::{check_services, usual, whole};
 use crate::agents::Fault;
@@ -114,14 +115,14 @@ fn an_announcement_of_a_restart_expires() {
 /// NODE-53: the check before a restart knows when the others would not wait.
 #[test]
 fn a_restart_is_refused_if_the_cluster_might_not_wait() {
-    assert_eq!(pause_obstacles(&whole("property daemon-restart-timeout=0"), 1), [PauseObstacle::ShortTimeout]);
+    assert_eq!(pause_obstacles(&whole("property daemon-restart-timeout=0"), 1), [PauseObstacle::ShortTimeout { needed_s: 5 }]);
 
     let mut world = whole("");
     for _ in 0..2 {
         world.crash_daemon(3);
         world.run_for(10_000);
     }
-    assert!(matches!(pause_obstacles(&world, 3)[..], [PauseObstacle::RecentCrashes { remaining_s: 570..=590 }]));
+    assert!(matches!(pause_obstacles(&world, 3)[..], [PauseObstacle::RecentCrashes { count: 2, remaining_s: 570..=590 }]));
     assert_eq!(pause_obstacles(&world, 2), []);
 
     world.kill_daemon(2);

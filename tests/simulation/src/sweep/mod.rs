@@ -251,7 +251,9 @@ fn sweep(selection: Selection, is_meant: impl Fn(&Script) -> bool) {
     let (cases, failures) = sweep.run(&plays(&scripts, &sweep.selection));
     if let Some(name) = failures.iter().min_by_key(|name| name.matches(':').count()) {
         let profile = if text_in("PENGINE_SWEEP").is_some() { " --profile soak" } else { "" };
-        panic!("this prints a trace: PENGINE_CASE='{name}' cargo test{profile} -p pengine-simulation sweep::single -- --show-output");
+        panic!(
+            "this prints a trace: PENGINE_CASE='{name}' cargo test{profile} -p pengine-simulation sweep::single -- --show-output"
+        );
     }
     match sweep.selection {
         Selection::Case(name) => assert!(cases > 0, "there is no case '{name}'; the numbers of steps change with the code"),

@@ -7,64 +7,27 @@ use super::fence_setup;
 use crate::core::RemoteState;
 use crate::core::calls::agents::permanent_attribute;
 use crate::core::context::Context;
+use crate::verdict::{MissingSbd, RUNS_SBD};
 
 pub(super) const SBD_AGENT: &str = "fence_sbd";
-/// The node attribute by which a person vouches for the sbd of a remote node whose daemon doesn't tell.
-const VOUCHED: &str = "runs-sbd";
 
-/// Why the success of `fence_sbd` would prove nothing for a node.
-#[derive(Debug, Clone, Copy)]
-pub(super) enum MissingSbd {
-    OnClusterNode,
-    OnRemoteNode,
-    /// The remote daemon has not said whether sbd runs, and nobody has vouched for it.
-    Unknown,
+/// Judges by the node's last daemon. sbd starts and stops with corosync, so its finding holds as long as the daemon runs.
+/// A cluster node that was never seen is taken to be set up like the online ones. A remote daemon looks at each connection.
+pub(super) fn on_node(context: &Context, node: &str) -> Option<MissingSbd> {
+    if context.is_remote(node) {
+        return on_remote_node(context, node);
+    }
+    let told = |node: &str| context.shared.fencing.daemon(node).map(|daemon| daemon.lacks_sbd);
+    let all_lack_it = || context.members.online().members.iter().all(|member| told(&member.name) == Some(true));
+    told(node).unwrap_or_else(all_lack_it).then_some(MissingSbd::OnClusterNode)
 }
 
-impl MissingSbd {
-    /// Judges by the node's last daemon. sbd starts and stops with corosync, so its finding holds as long as the daemon runs.
-    /// A cluster node that was never seen is taken to be set up like the online ones. A remote daemon looks at each connection.
-    pub(super) fn of(context: &Context, node: &str) -> Option<Self> {
-        if context.is_remote(node) {
-            return Self::of_remote_node(context, node);
-        }
-        let told = |node: &str| context.shared.fencing.daemon(node).map(|daemon| daemon.lacks_sbd);
-        let all_lack_it = || context.members.online().members.iter().all(|member| told(&member.name) == Some(true));
-        told(node).unwrap_or_else(all_lack_it).then_some(Self::OnClusterNode)
-    }
-
-    fn of_remote_node(context: &Context, node: &str) -> Option<Self> {
-        match context.remote(node).and_then(RemoteState::runs_sbd) {
-            Some(true) => None,
-            Some(false) => Some(Self::OnRemoteNode),
-            None if permanent_attribute(context.document.cib(), node, VOUCHED) == Some("true") => None,
-            None => Some(Self::Unknown),
-        }
-    }
-
-    pub(super) fn reason(self, node: &str) -> String {
-        match self {
-            Self::OnClusterNode | Self::OnRemoteNode => {
-                format!("no sbd with disks runs on {node}, so nobody would read the message to reset it")
-            }
-            Self::Unknown => {
-                format!("{node} has not said that it runs sbd, so perhaps nobody would read the message to reset it")
-            }
-        }
-    }
-
-    fn remedy(self, node: &str) -> String {
-        let daemon = match self {
-            Self::OnClusterNode => "corosync",
-            Self::OnRemoteNode => "pengine-remoted",
-            Self::Unknown => {
-                return format!(
-                    "run the current pengine-remoted on {node}. Or check that sbd watches its disks there, and run \
-                     'pengine node attribute set {node} {VOUCHED}=true'"
-                );
-            }
-        };
-        format!("set SBD_DEVICE and run 'systemctl enable sbd' on {node}. Then restart {daemon} there, which moves its resources")
+fn on_remote_node(context: &Context, node: &str) -> Option<MissingSbd> {
+    match context.remote(node).and_then(RemoteState::runs_sbd) {
+        Some(true) => None,
+        Some(false) => Some(MissingSbd::OnRemoteNode),
+        None if permanent_attribute(context.document.cib(), node, RUNS_SBD) == Some("true") => None,
+        None => Some(MissingSbd::Unknown),
     }
 }
 
@@ -80,7 +43,7 @@ pub(in crate::core) fn problems(context: &Context) -> Vec<Problem> {
     let remotes =
         RemoteState::all(context.document.cib()).filter(|remote| remote.is_up() && !remote.is_guest()).map(RemoteState::name);
     for node in members.clone().chain(remotes) {
-        let Some(missing) = MissingSbd::of(context, node) else { continue };
+        let Some(missing) = on_node(context, node) else { continue };
         let is_of_sbd = |id: &&str| {
             members.clone().filter_map(|caller| devices.as_called_by(id, caller, node)).any(|used| used.device.agent == SBD_AGENT)
         };

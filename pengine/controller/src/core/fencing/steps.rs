@@ -10,7 +10,7 @@ use pengine_control::Happening;
 use super::UNFENCED;
 use super::attempt::{self, Step};
 use super::members::reason_to_call_off;
-use super::missing_sbd::{self, MissingSbd};
+use super::missing_sbd;
 use super::procedure::{ASK_AUTOMATIC, Activity, Fencing, IS_AUTOMATIC, has_succeeded, reason_of};
 use super::self_reset::{begin_self_reset, wait_for_reset};
 use super::{Fencer, UNFENCE, device, fence_setup, key, share_fencing};
@@ -159,7 +159,7 @@ fn begin_step(context: &mut Context, fencing: &mut Fencing, step: &Step, devices
     let is_strike = matches!(step, Step::Act(..)) && !fencing.record.unfences();
     if is_strike
         && used.device.agent == missing_sbd::SBD_AGENT
-        && let Some(missing) = MissingSbd::of(context, target)
+        && let Some(missing) = missing_sbd::on_node(context, target)
     {
         return fencing.give_up_attempt(id, missing.reason(target));
     }

@@ -8,6 +8,7 @@ use super::restarts::{MOST_CRASHES, RECENT_S, expected_nodes, recent_crashes, wa
 use crate::core::Document;
 use crate::core::attributes::{newest_attribute, transient_attribute};
 use crate::core::context::Context;
+use crate::rejection::PauseObstacle;
 
 /// The transient attribute that announces a restart. Its value is the time of the announcement, in seconds since the epoch.
 pub const PLANNED_RESTART: &str = "pengine-planned-restart";
@@ -20,37 +21,6 @@ const VALID_S: u64 = 30;
 
 /// A daemon needs about two seconds to come back. A coordinator of 0.1.3 ignores the announcement, so the usual wait must be enough.
 const SHORTEST_WAIT_MS: u32 = 5000;
-
-/// Why the other nodes would not wait for a daemon that is restarted now.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum PauseObstacle {
-    /// The node's state would be lost with its daemon.
-    #[error("a node of the cluster runs a version before 0.1.3. Upgrade all nodes to 0.1.3 first")]
-    OlderNodes,
-    /// Only a partition with quorum waits.
-    #[error("the cluster has no quorum, so the other nodes would not wait for this one. Bring the missing nodes back first")]
-    NoQuorum,
-    /// The recovery from the loss of this node goes first.
-    #[error("{0} is lost and has not been fenced yet, so the other nodes would not wait for this one. Try again afterwards")]
-    LostNode(String),
-    /// `daemon-restart-timeout` leaves too little time.
-    #[error(
-        "daemon-restart-timeout is shorter than {} s, so this node could be fenced. Raise it for the restart with \
-         'pengine property daemon-restart-timeout=10s'",
-        SHORTEST_WAIT_MS / 1000
-    )]
-    ShortTimeout,
-    /// One more exit would be too many.
-    #[error(
-        "this node's daemon has exited {MOST_CRASHES} times within {} minutes, so the other nodes might not wait for it again. \
-         Try again in {remaining_s} s",
-        RECENT_S / 60
-    )]
-    RecentCrashes {
-        /// After how many seconds the oldest of them no longer counts.
-        remaining_s: i64,
-    },
-}
 
 /// Whether somebody has just announced a restart of the node's daemon.
 pub(super) fn is_planned(context: &Context, node: &str) -> bool {
@@ -84,11 +54,12 @@ impl NodeMemo {
             }
         }
         if wait_ms(&document) < SHORTEST_WAIT_MS {
-            found.push(PauseObstacle::ShortTimeout);
+            found.push(PauseObstacle::ShortTimeout { needed_s: SHORTEST_WAIT_MS / 1000 });
         }
         let crashes = recent_crashes(&self.shared, node, now_s);
         if let Some(oldest_s) = crashes.iter().rev().nth(MOST_CRASHES - 1) {
-            found.push(PauseObstacle::RecentCrashes { remaining_s: oldest_s.saturating_add(RECENT_S).saturating_sub(now_s) });
+            let remaining_s = oldest_s.saturating_add(RECENT_S).saturating_sub(now_s);
+            found.push(PauseObstacle::RecentCrashes { count: crashes.len(), remaining_s });
         }
         found
     }

@@ -325,7 +325,7 @@ mod tests {
         use pengine_testing::sample;
 
         let settings = Settings { now: 1_700_000_000, ..Settings::default() };
-        let fixtures = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures")).unwrap();
+        let fixtures = std::fs::read_dir(pengine_testing::fixtures()).unwrap();
         let files = fixtures.map(|folder| folder.unwrap().path().join("cib.xml")).filter(|file| file.exists());
         let (mut compared, mut excerpts) = (0, 0);
         let mut files: Vec<_> = files.collect();

@@ -18,7 +18,7 @@ fn estimate(text: &str) -> Vec<String> {
 
 /// Reads a fixture, and replaces the durations of its operations by those of another node.
 fn fixture(name: &str, durations: &[(&str, &str, u32)]) -> String {
-    let path = format!("{}/../../fixtures/{name}/cib.xml", env!("CARGO_MANIFEST_DIR"));
+    let path = pengine_testing::fixtures().join(name).join("cib.xml");
     let text = std::fs::read_to_string(path).unwrap();
     let mut histories = String::new();
     for (resource, operation, time) in durations {
