@@ -29,7 +29,7 @@ pub struct Cli {
 
     /// This node's name [default: the host's name]
     #[arg(long, value_name = "NAME", value_parser = clap::builder::NonEmptyStringValueParser::new())]
-    node: Option<String>,
+    pub node: Option<String>,
 
     /// The configuration for the first start, and for a reload by SIGHUP; .bz2, .gz and .xz files work, too
     #[arg(long, value_name = "FILE")]

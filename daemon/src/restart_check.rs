@@ -41,6 +41,10 @@ pub(crate) enum RestartObstacle {
     Watchdog(#[from] WatchdogError),
     #[error("the new daemon couldn't listen for metrics at {0}: {1}")]
     Metrics(SocketAddr, io::Error),
+    #[error("the new daemon couldn't make its socket, because {} is no directory", .0.display())]
+    Socket(PathBuf),
+    #[error("the options of the running daemon can't be read: {0}")]
+    RunningOptions(io::Error),
     #[error("the new daemon couldn't write its log to {}: {error}", path.display())]
     Log { path: PathBuf, error: io::Error },
 }
@@ -52,6 +56,9 @@ pub(crate) fn obstacles(options: &Options, cib: &Cib, now_s: i64) -> Vec<Restart
         Err(obstacle) => vec![obstacle],
     };
     found.extend(check_groups(&options.server).err().map(RestartObstacle::from));
+    // The daemon makes the directories that are missing.
+    let above_socket = options.server.path.ancestors().skip(1).find(|path| path.exists());
+    found.extend(above_socket.filter(|path| !path.is_dir()).map(|path| RestartObstacle::Socket(path.to_owned())));
     if let Some(device) = &options.watchdog {
         found.extend(Watchdog::find(device).err().map(RestartObstacle::from));
     }
@@ -68,7 +75,10 @@ fn of_cluster(options: &Options, cib: &Cib, now_s: i64) -> Result<Vec<PauseObsta
     let state = std::path::absolute(&options.state).map_err(RestartObstacle::UnreadableMemo)?;
     let memo = running_memo(&ExecutorSettings::of_daemon(&state, PathBuf::new())).map_err(RestartObstacle::UnreadableMemo)?;
     let memo = memo.ok_or(RestartObstacle::NoMemo)?;
-    let has_other_name = options.given_name.as_deref().is_some_and(|name| name != memo.node());
+    let has_other_name = match &options.given_name {
+        Some(name) => name != memo.node(),
+        None => running_options(options).map_err(RestartObstacle::RunningOptions)?.node.is_some(),
+    };
     if has_other_name || memo.has_cluster() != (Mode::find(options)? == Mode::Cluster) {
         return Err(RestartObstacle::OtherNode);
     }
@@ -84,10 +94,13 @@ fn try_metrics(options: &Options, address: SocketAddr) -> io::Result<()> {
 
 /// The port for metrics that the running daemon will give up.
 fn running_port(options: &Options) -> io::Result<Option<u16>> {
+    Ok(running_options(options)?.metrics.map(|address| address.port()))
+}
+
+fn running_options(options: &Options) -> io::Result<Cli> {
     let line = fs::read(format!("/proc/{}/cmdline", Lock::process(&options.state)?))?;
     let words = line.strip_suffix(&[0]).unwrap_or(&line).split(|&byte| byte == 0).map(std::ffi::OsStr::from_bytes);
-    let running = Cli::try_parse_from(words).map_err(io::Error::other)?;
-    Ok(running.metrics.map(|address| address.port()))
+    Cli::try_parse_from(words).map_err(io::Error::other)
 }
 
 /// Opens the log if it exists. Otherwise its folder must.

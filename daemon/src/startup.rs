@@ -143,6 +143,7 @@ fn run_daemon(cli: Cli, program: Option<PathBuf>) -> Result<ExitCode, StartError
     if let Some(file) = check_restart {
         let cib =
             Cib::parse(CibFile::read_at(&file)?).map_err(|source| disk::ConfigurationError::NoCib { place: file, source })?;
+        start_state()?;
         return print_obstacles(&restart_check::obstacles(&options, &cib, Clock::start().now().epoch_s));
     }
     if let Some(file) = import {

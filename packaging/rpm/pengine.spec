@@ -155,7 +155,7 @@ fi
 
 %postun -n pengined
 if [ "$1" = 0 ]; then
-  rm -rf /var/lib/pengine/tools /etc/systemd/system/pengined.service.wants
+  rm -rf /var/lib/pengine/tools /var/lib/pengine/ocf /etc/systemd/system/pengined.service.wants
   rm -f /etc/systemd/system/pacemaker.service.d/60-pengine-adopted.conf /etc/systemd/system/pengined.service.d/60-pengine-adopted.conf
   find /usr/sbin /usr/lib/pacemaker -maxdepth 1 -type l -lname '*/pengined' -delete 2>/dev/null || :
 fi

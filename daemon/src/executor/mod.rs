@@ -52,7 +52,6 @@ use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
-#[cfg(feature = "corosync")]
 pub(crate) use folders::boot;
 use pengine::agent::SecretValues;
 use pengine_controller::core::{AgentCall, CallEnd, CallId, CallResult, ProcessExit};

@@ -54,7 +54,10 @@ async fn try_call_masked(inbox: &Inbox, mut call: Call) -> Result<Response, Refu
     match exposure {
         Exposure::Trial => {
             call.by.masked = Some(masking.names.marked().map(str::to_owned).collect());
-            return Ok(inbox.call(call).await);
+            let response = inbox.call(call).await;
+            // The coordinator masks its texts. A whole document is masked here, whatever the coordinator has done.
+            return in_background(move || Ok(Response { reply: masking.reply(Exposure::Trial, response.reply)?, ..response }))
+                .await;
         }
         Exposure::Replacement => {
             let unmasked = in_background(move || Ok(masking.unmask(call))).await?;

@@ -175,7 +175,8 @@ impl DeviceCall<'_> {
         let (port, user) = (self.parameter(AgentCall::OWN_PORT)?, self.parameter(AgentCall::USER)?);
         let has_waited = self.parameter(AgentCall::HAS_WAITED).is_some();
         if self.lacks("status") {
-            return has_waited.then_some("the agent has no action 'status', so this node can't tell whether it was fenced first");
+            let is_second = self.parameter(AgentCall::IS_SECOND).is_some();
+            return is_second.then_some("the agent has no action 'status', so this node can't tell whether it was fenced first");
         }
         let mut call = self.call.clone();
         if !has_waited {

@@ -45,6 +45,10 @@ pub(super) fn run(steering: &Steering, is_dry_run: bool) -> Result<(), CommandEr
     }
 
     print_line(&format!("Restarting pengined on {node}; its services keep running"))?;
+    print_line(
+        "If the new daemon doesn't start, run 'pengine property maintenance-mode=true' on another node. Otherwise this one is \
+         fenced after five minutes, or after daemon-restart-timeout while the DC runs 0.1.3",
+    )?;
     let old_process = unit_property("MainPID")?;
     announce(steering, &node, Some(real_now().to_string()))?;
     // A daemon that is asked to end leaves the cluster, and moves its services away. The memo is complete after each event, so
@@ -53,8 +57,7 @@ pub(super) fn run(steering: &Steering, is_dry_run: bool) -> Result<(), CommandEr
     PATIENCE.wait(|| has_returned(steering, &node, &old_process)).map_err(|error| {
         incomplete(format_args!(
             "the new daemon has not joined the cluster: {}. 'journalctl --unit pengined' has the reason. Correct it, and run \
-             'systemctl start pengined'. Other nodes will fence this one when their wait ends, unless you run \
-             'pengine property maintenance-mode=true' on one of them",
+             'systemctl start pengined'",
             error.message
         ))
     })?;
@@ -74,7 +77,8 @@ fn obstacles(steering: &Steering, setup: &Setup) -> Result<Vec<String>, CommandE
 
     // The new program judges, with the options that the unit will give it.
     let options: Vec<String> = setup.text("options").split_whitespace().map(quote).collect();
-    let command = format!("pengined --check-restart /dev/stdin {}", options.join(" "));
+    let start_state = quote(setup.text("start-state"));
+    let command = format!("PCMK_node_start_state={start_state} pengined --check-restart /dev/stdin {}", options.join(" "));
     let output = HERE.shell(&command, steering.cib()?.to_xml().as_bytes())?;
     let lines = String::from_utf8_lossy(&output.stdout);
     found.extend(lines.lines().map(str::to_owned));

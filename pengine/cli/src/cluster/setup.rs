@@ -73,9 +73,14 @@ impl Setup {
     /// Says that a handover was begun on this machine, and has not ended.
     pub(super) fn unfinished_handover(&self) -> Option<String> {
         let command = self.0.get("handover")?;
+        // Today's restart-daemon keeps no record, and so can't continue one.
+        let continuation = match command.as_str() {
+            "restart-daemon" => "",
+            _ => "If the command was interrupted, log in to the node and run it again there. ",
+        };
         Some(format!(
-            "this node has an unfinished 'pengine cluster {command}'. If the command was interrupted, log in to the node \
-             and run it again there. To abandon it, remove /var/lib/pengine/handover on the node. You then have to restore \
+            "this node has an unfinished 'pengine cluster {command}'. {continuation}To abandon it, remove \
+             /var/lib/pengine/handover on the node. You then have to restore \
              tickets and transient attributes yourself before you end the maintenance"
         ))
     }

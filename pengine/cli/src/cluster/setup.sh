@@ -36,6 +36,7 @@ setting() {
 
 options=$(setting PENGINED_OPTIONS /etc/default/pengined)
 echo "options=$options"
+echo "start-state=$(setting PCMK_node_start_state /etc/default/pacemaker /etc/sysconfig/pacemaker /etc/default/pengined)"
 watchdog=$(echo "$options" | sed -n 's/.*--watchdog[= ] *\([^ ]*\).*/\1/p')
 if [ -n "$watchdog" ]; then
   watchdog=${watchdog##*/}

@@ -129,6 +129,8 @@ impl AgentCall {
     pub const OWN_PORT: &'static str = "CRM_meta_own_port";
     /// The parameter of a call with [`Self::OWN_PORT`] whose caller has waited, and so has let the target act first.
     pub const HAS_WAITED: &'static str = "CRM_meta_has_waited";
+    /// Of the two nodes that may fence each other, the calling one is meant to lose. That holds for at most one of them.
+    pub const IS_SECOND: &'static str = "CRM_meta_is_second";
     /// The parameter with the timeout of a fence action in milliseconds, if the device has no timeout of its own.
     pub const TIMEOUT: &'static str = "CRM_meta_timeout";
     /// The parameter of a call whose timeout nobody has configured.

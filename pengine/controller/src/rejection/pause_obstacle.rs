@@ -12,6 +12,12 @@ pub enum PauseObstacle {
     /// The recovery from the loss of this node goes first.
     #[error("{0} is lost and has not been fenced yet, so the other nodes would not wait for this one. Try again afterwards")]
     LostNode(String),
+    /// The next daemon would take the absent nodes for lost.
+    #[error("no other node is online, so the new daemon would fence the absent ones. Bring one of them back first")]
+    Alone,
+    /// It would be repeated.
+    #[error("a fencing is under way. Try again when it has ended")]
+    Fencing,
     /// `daemon-restart-timeout` leaves too little time.
     #[error(
         "daemon-restart-timeout is shorter than {needed_s} s, so this node could be fenced. Raise it for the restart with \
@@ -23,8 +29,8 @@ pub enum PauseObstacle {
     },
     /// One more exit would be too many.
     #[error(
-        "this node's daemon has recently exited {count} times, so the other nodes might not wait for it again. Try again in \
-         {remaining_s} s"
+        "this node's daemon has recently exited {count} times, so the other nodes might not wait for it again. A DC of 0.1.3 \
+         counts planned restarts, too. Try again in {remaining_s} s"
     )]
     RecentCrashes {
         /// How many of them count.

@@ -30,8 +30,8 @@ impl MissingSbd {
             Self::OnRemoteNode => "pengine-remoted",
             Self::Unknown => {
                 return format!(
-                    "run the current pengine-remoted on {node}. Or check that sbd watches its disks there, and run \
-                     'pengine node attribute set {node} {RUNS_SBD}=true'"
+                    "run the current pengine-remoted on {node}, which tells that at its next connection. Or check that sbd watches \
+                     its disks there, and run 'pengine node attribute set {node} {RUNS_SBD}=true'"
                 );
             }
         };

@@ -128,6 +128,31 @@ fn a_restart_is_refused_if_the_cluster_might_not_wait() {
     world.kill_daemon(2);
     world.run_for(1_000);
     assert_eq!(pause_obstacles(&world, 1), [PauseObstacle::LostNode("n2".to_owned())]);
+
+    let mut world = whole("");
+    world.fault(None, "power", "reboot", Fault::Holds);
+    world.request_change(1, node_change(3, NodeChange::Fence), false);
+    world.run_for(1_000);
+    assert_eq!(pause_obstacles(&world, 1), [PauseObstacle::Fencing]);
+
+    let mut world = whole("");
+    for node in [2, 3] {
+        world.stop_daemon(node);
+        world.run_for(60_000);
+    }
+    assert_eq!(pause_obstacles(&world, 1), [PauseObstacle::Alone]);
+}
+
+/// NODE-53: an announcement covers one exit.
+#[test]
+fn a_crash_right_after_a_planned_restart_is_a_crash() {
+    let mut world = whole("");
+    announce_restart(&mut world, 3);
+    world.crash_daemon(3);
+    world.run_for(5_000);
+    world.kill_daemon(3);
+    world.run_for(15_000);
+    assert_eq!(world.fenced(), [3]);
 }
 
 /// NODE-52: each of these ends the wait, or prevents it.

@@ -41,6 +41,17 @@ pub(super) fn delay_of_loser(context: &Context, setup: &FenceSetup, target: &str
     setup.priority_delay_ms(target).or_else(by_default)
 }
 
+/// Whether the caller of a device is meant to lose a race with its target. Random delays don't tell, so the names decide then.
+pub(super) fn is_second(context: &Context, setup: &FenceSetup, device: &str, caller: &str, target: &str) -> bool {
+    if delay_of_loser(context, setup, target).is_some() {
+        return true;
+    }
+    let delay = |caller, target| setup.as_called_by(device, caller, target).map(|used| used.delay);
+    let (Some(own), Some(other)) = (delay(caller, target), delay(target, caller)) else { return false };
+    let is_random = own.random_ms > 0 || other.random_ms > 0;
+    own.fixed_ms > other.fixed_ms || own.fixed_ms == other.fixed_ms && is_random && target < caller
+}
+
 fn is_in_standby(context: &Context, node: &str) -> bool {
     let value =
         newest_attribute(context, node, "standby").or_else(|| permanent_attribute(context.document.cib(), node, "standby"));

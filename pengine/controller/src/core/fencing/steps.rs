@@ -183,6 +183,9 @@ fn begin_step(context: &mut Context, fencing: &mut Fencing, step: &Step, devices
         if has_device_delay || super::race::delay_of_loser(context, devices, &fencing.record.target).is_some() {
             call.parameters.insert(AgentCall::HAS_WAITED.to_owned(), "true".to_owned());
         }
+        if super::race::is_second(context, devices, id, &caller, &fencing.record.target) {
+            call.parameters.insert(AgentCall::IS_SECOND.to_owned(), "true".to_owned());
+        }
     }
     match step {
         Step::SwitchOn(_) => drop(call.parameters.insert(AgentCall::AFTER_OFF.to_owned(), "true".to_owned())),

@@ -5,9 +5,9 @@ use pengine::record::FAILED_FENCING;
 
 use super::memo::NodeMemo;
 use super::restarts::{MOST_CRASHES, RECENT_S, expected_nodes, recent_crashes, wait_ms};
-use crate::core::Document;
 use crate::core::attributes::{newest_attribute, transient_attribute};
 use crate::core::context::Context;
+use crate::core::{Document, configured_nodes};
 use crate::rejection::PauseObstacle;
 
 /// The transient attribute that announces a restart. Its value is the time of the announcement, in seconds since the epoch.
@@ -36,11 +36,14 @@ impl NodeMemo {
         let mut document = Document::of(cib.clone());
         document.set_time(now_s);
         let online = document.online_members();
+        // The next coordinator could not tell whether the device has done its work, and would repeat it.
+        let mut found = Vec::from_iter(self.shared.fencing.is_active().then_some(PauseObstacle::Fencing));
         if matches!(&online[..], [only] if only.name == node) {
-            // Nobody is there who could lose patience.
-            return Vec::new();
+            // Nobody could lose patience. But nobody could tell the next daemon that the absent nodes are down, either.
+            let has_others = configured_nodes(cib).filter(|other| other.attr("type") != Some("remote")).count() > 1;
+            found.extend(has_others.then_some(PauseObstacle::Alone));
+            return found;
         }
-        let mut found = Vec::new();
         if !self.shared.reports.contains_key(node) {
             found.push(PauseObstacle::OlderNodes);
         }

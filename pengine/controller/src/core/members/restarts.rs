@@ -8,7 +8,7 @@ use pengine::record::{AWAITED_DAEMON, FAILED_FENCING, LossRecord};
 use pengine_control::Happening;
 
 use super::changes::has_unseen_pending_node;
-use super::planned_restart::{PLANNED_WAIT_MS, is_planned};
+use super::planned_restart::{PLANNED_RESTART, PLANNED_WAIT_MS, is_planned};
 use crate::core::attributes::{drop_hidden_attributes, newest_attribute, set_transient_attribute, transient_attributes};
 use crate::core::change::records::WATCHDOG;
 use crate::core::context::Context;
@@ -85,6 +85,10 @@ pub(super) fn review_waits(context: &mut Context) {
     for node in nodes_where(context, |stage| matches!(stage, RestartStage::Awaited { .. })) {
         if context.members.online().has(&node) {
             set_stage(context, &node, RestartStage::Over);
+            // An announcement covers one exit. A new version is most likely to crash right after its start.
+            if newest_attribute(context, &node, PLANNED_RESTART).is_some() {
+                set_transient_attribute(context, &node, PLANNED_RESTART, None);
+            }
         } else if newest_attribute(context, &node, AWAITED_DAEMON).is_none() {
             // This tells the readers of the CIB that the node may not be fenced after all.
             set_transient_attribute(context, &node, AWAITED_DAEMON, Some("true"));
