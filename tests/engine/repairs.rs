@@ -105,7 +105,8 @@ fn cost(cib: &Cib, before: &Places, after: &Places) -> (Vec<i64>, [usize; 3]) {
 fn judge(cib: &Cib) -> Result<bool, String> {
     let settings = settings();
     let decision = pengine::careful::decide(cib, &settings, Policy::Careful);
-    if !decision.is_repaired() || decision.is_provisional() {
+    let plain = pengine::careful::decide(cib, &settings, Policy::Pacemaker);
+    if decision.assignment_changes().is_empty() || decision.graph() == plain.graph() {
         return Ok(false);
     }
     let [usual, repaired] = [Policy::Pacemaker, Policy::Careful].map(|policy| step(cib, policy, 10).unwrap());

@@ -60,6 +60,7 @@ pub enum Remedy {
         node: String,
     },
     ShowTickets,
+    Rebalance,
     RestoreQuorum,
     StartOrUnlist {
         node: String,
