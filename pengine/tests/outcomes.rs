@@ -168,7 +168,7 @@ fn a_host_that_returns_is_filled_on_request() {
     expect(&cluster, "node online b --wait", 0, "b is now out of standby");
     expect(&cluster, "resource rebalance --dry-run", 0, "x from a to b");
     expect(&cluster, "status", 0, "memory 16 of 32 (50%)");
-    expect(&cluster, "resource rebalance --max-moves 1 --wait", 0, "After 1 move they use between 25% and 25%");
+    expect(&cluster, "resource rebalance --max-moves 1 --wait", 0, "After 1 live migration they use between 25% and 25%");
     expect(&cluster, "resource rebalance", 0, "Nothing was changed");
     expect(&cluster, "history", 0, "rebalance");
     assert_valid("status", &serde_json::from_str(&cluster.text("status --output-as json")).unwrap(), "the loads");

@@ -105,8 +105,7 @@ fn cost(cib: &Cib, before: &Places, after: &Places) -> (Vec<i64>, [usize; 3]) {
 fn judge(cib: &Cib) -> Result<bool, String> {
     let settings = settings();
     let decision = pengine::careful::decide(cib, &settings, Policy::Careful);
-    let plain = pengine::careful::decide(cib, &settings, Policy::Pacemaker);
-    if decision.assignment_changes().is_empty() || decision.graph() == plain.graph() {
+    if !decision.is_repaired() || decision.is_provisional() {
         return Ok(false);
     }
     let [usual, repaired] = [Policy::Pacemaker, Policy::Careful].map(|policy| step(cib, policy, 10).unwrap());

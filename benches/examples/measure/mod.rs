@@ -15,7 +15,6 @@ pub fn kind(scenario: &Scenario) -> &'static str {
         Scenario::StartFailure { .. } => "start fails",
         Scenario::QuorumLoss => "quorum is lost",
         Scenario::PairFailure { .. } => "two nodes fail",
-        Scenario::DomainFailure { .. } => "a whole domain fails",
     }
 }
 

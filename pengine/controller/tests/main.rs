@@ -21,4 +21,3 @@ mod time_zones;
 mod values;
 mod verdicts;
 mod why_not;
-mod yard;

@@ -60,7 +60,6 @@ pub enum Remedy {
         node: String,
     },
     ShowTickets,
-    Rebalance,
     RestoreQuorum,
     StartOrUnlist {
         node: String,

@@ -5,7 +5,7 @@ use std::fmt;
 use pengine::cib::TimeZone;
 use pengine::report::lists::with_verb;
 use pengine::report::operation_name;
-use pengine::wanted::{Duplicate, Hindrance, ReplicaIssue, ReplicaTrouble, Restraint, Shortfall, Wanted};
+use pengine::wanted::{Duplicate, Hindrance, Restraint, Shortfall, Wanted};
 use pengine::{Objection, pengine_command};
 use pengine_control::{FailedFencing, Failure};
 
@@ -14,28 +14,6 @@ use super::{Absence, Aftermath, Issue, IssueKind, Remedy, Verdict};
 
 /// Where the repair of a former primary is described.
 pub(crate) const REPAIR_GUIDE: &str = "the manual's guide \"A PostgreSQL cluster\" (/usr/share/doc/pengine/docs/database.md)";
-
-fn replicas_text(ReplicaIssue { resource, what }: &ReplicaIssue) -> String {
-    match what {
-        ReplicaTrouble::Missing { placed, wanted } => format!("{resource} has only {placed} of {wanted} replicas"),
-        ReplicaTrouble::Uneven { attribute, domain, count } if domain.is_empty() => {
-            format!("{resource} has {count} replicas on nodes without the attribute {attribute}, and could be spread more evenly")
-        }
-        ReplicaTrouble::Uneven { attribute, domain, count } => {
-            format!("{resource} has {count} replicas in {attribute} {domain}, and could be spread more evenly")
-        }
-        ReplicaTrouble::Held { nodes, is_restart: true, min_available } => format!(
-            "{resource} waits to restart on {}, because the first restart has failed, or because its minimum of {min_available} \
-             available replicas leaves none to spare",
-            short_list(nodes.iter().map(String::as_str))
-        ),
-        ReplicaTrouble::Held { nodes, min_available, .. } => format!(
-            "{resource} has to leave {}, but stays to keep its minimum of {min_available} available replicas, because no other \
-             node can take over",
-            short_list(nodes.iter().map(String::as_str))
-        ),
-    }
-}
 
 impl Issue {
     /// Why it is so. The text is empty if that is not known.
@@ -196,7 +174,6 @@ impl fmt::Display for IssueKind {
             Self::RefusedMigration { resource, targets } => {
                 format!("the live migration of {resource} to {} was refused, so it still runs on its source", list(targets))
             }
-            Self::Replicas(issue) => replicas_text(issue),
             Self::Unmoved { resource, node } => {
                 format!("{resource} was told to move to {node}, but stays where it is: it has no room there, or a mandatory constraint or an infinite stickiness prevents it")
             }
@@ -447,7 +424,6 @@ impl fmt::Display for Remedy {
                 format!("run '{ban}', boot {node}, repair {resource} there, and then delete that constraint")
             }
             Self::StartOrGiveUp(awaited) => awaited.advice(),
-            Self::Rebalance => pengine_command(&["resource", "rebalance"]),
             Self::ShowTickets => pengine_command(&["ticket", "list"]),
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or remove the node from corosync's node list"),

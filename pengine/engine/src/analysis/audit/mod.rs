@@ -2,7 +2,6 @@
 //!
 //! An [`Audit`] first brings the cluster to a stable state. Its scenarios are independent, so the caller may run them in parallel.
 
-mod admission;
 mod agents;
 mod caveats;
 pub(crate) mod course;
@@ -30,7 +29,6 @@ mod verdict;
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
-pub use admission::{ADMISSION, Admission, Shortage};
 pub use caveats::Caveat;
 use environment::{Environment, cluster_nodes};
 use failed_stops::{Aftermath, FailedStops};

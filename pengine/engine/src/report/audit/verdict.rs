@@ -192,6 +192,5 @@ fn kind_text(scenario: &Scenario) -> &'static str {
         Scenario::StartFailure { .. } => "a start fails everywhere",
         Scenario::QuorumLoss => "quorum is lost",
         Scenario::PairFailure { .. } => "two nodes fail",
-        Scenario::DomainFailure { .. } => "a whole domain fails",
     }
 }

@@ -42,7 +42,6 @@ pub fn scenario_text(scenario: &Scenario) -> String {
         Scenario::ResourceFailure { resource, node, .. } => format!("{resource} fails on {node}"),
         Scenario::StopFailure { resource, node, .. } => format!("the stop of {resource} fails on {node}"),
         Scenario::StartFailure { service } => format!("the start of {service} fails everywhere"),
-        Scenario::DomainFailure { attribute, value, .. } => format!("{attribute} {value} fails"),
         Scenario::QuorumLoss => "quorum is lost".to_owned(),
         Scenario::PairFailure { nodes: [one, other] } => format!("{one} and {other} fail"),
     }
