@@ -101,7 +101,9 @@ impl Practice {
                 // The one who asked may be gone, and there may be no followers.
                 match message {
                     Message::Answer(address, answer) => {
-                        drop(open.remove(&address.request).map(|client| client.send(Response::from(*answer))));
+                        if let Some(client) = open.remove(&address.request) {
+                            drop(client.send(Response::from(*answer)));
+                        }
                     }
                     Message::Event(event) => drop(receiver.events.send(event)),
                 }

@@ -198,7 +198,7 @@ fn a_program_can_report_a_failure() {
 fn the_coordinator_is_idle_only_without_work() {
     use TransitionState::{Aborting, Idle, Running, Starting, Stopping};
     for transition in [Starting, Idle, Running, Aborting, Stopping] {
-        let state = |node: &str| Daemon { transition, ..Daemon::default() }.run(&format!("crmadmin -q -S {node}")).0.out;
+        let state = |node: &str| Daemon { transition }.run(&format!("crmadmin -q -S {node}")).0.out;
         assert_eq!(state("alice") == "S_IDLE\n", transition == Idle);
         assert_eq!(state("bob"), "S_NOT_DC\n");
     }

@@ -385,7 +385,10 @@ impl World {
                 return;
             }
         }
-        let take = |executor: &mut Executor| executor.running.extract_if(.., |_, running| running.call == place).next();
+        let take = |executor: &mut Executor| {
+            let key = executor.running.iter().find(|(_, running)| running.call == place).map(|(key, _)| *key)?;
+            executor.running.remove_entry(&key)
+        };
         if let Some((id, running)) = self.daemon_mut(node).and_then(|daemon| take(&mut daemon.executor)) {
             let result = self.end_call(node, id, running);
             let is_heard = self.fault_of(&self.all_calls[place]) != Some(Fault::Unheard);

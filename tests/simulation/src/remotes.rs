@@ -238,7 +238,8 @@ impl World {
     fn answer_host(&mut self, remote: u32, Sender { host, channel, call }: Sender, result: CallResult) {
         let Some(daemon) = self.daemon_mut(host) else { return };
         // A new daemon uses the same numbers for its calls.
-        let awaited = daemon.remote_calls.extract_if(call..=call, |_, open| open.sender.channel == channel).next();
+        let is_awaited = daemon.remote_calls.get(&call).is_some_and(|open| open.sender.channel == channel);
+        let awaited = if is_awaited { daemon.remote_calls.remove_entry(&call) } else { None };
         if awaited.is_some() && matches!(self.link(host, remote), Some(&Link::Open(open, _)) if open == channel) {
             self.post(host, Input::CallEnded(call, result));
         }
