@@ -98,7 +98,6 @@ step_rustdoc() {
   RUSTDOCFLAGS="-D warnings" nice cargo doc --workspace --no-deps
 }
 
-# The programs need a newer Rust, because their line editor does.
 step_oldest_rust() {
   local version folder cargo
   version=$(sed --quiet 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)

@@ -102,7 +102,6 @@ impl StartError {
 }
 
 /// Runs the program `pengined`, which also starts itself as its helpers.
-#[must_use]
 pub fn main(words: &[OsString]) -> ExitCode {
     if let Some(status) = helpers::run(words) {
         return status;

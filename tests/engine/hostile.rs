@@ -177,7 +177,7 @@ fn archives() -> Vec<Vec<u8>> {
 
 /// Corrects the checksums of a plain tar archive. Otherwise its reader would refuse each damaged header at once.
 fn correct_checksums(archive: &mut [u8]) {
-    for header in archive.chunks_exact_mut(512).filter(|block| block[257..].starts_with(b"ustar")) {
+    for header in archive.as_chunks_mut::<512>().0.iter_mut().filter(|block| block[257..].starts_with(b"ustar")) {
         header[148..156].fill(b' ');
         let sum: u32 = header.iter().copied().map(u32::from).sum();
         header[148..155].copy_from_slice(format!("{sum:06o}\0").as_bytes());

@@ -90,7 +90,7 @@ impl LogQueue {
     /// Returns false if the queue is full.
     fn offer(&self, job: Job) -> bool {
         let take_place = |waiting| (waiting < CAPACITY).then_some(waiting + 1);
-        self.state.waiting.fetch_update(Ordering::Relaxed, Ordering::Relaxed, take_place).is_ok() && self.jobs.send(job).is_ok()
+        self.state.waiting.try_update(Ordering::Relaxed, Ordering::Relaxed, take_place).is_ok() && self.jobs.send(job).is_ok()
     }
 
     /// Opens the file again.

@@ -86,7 +86,6 @@ fn io_error(what: &'static str) -> impl FnOnce(io::Error) -> StartError {
 }
 
 /// Runs the daemon with a command line.
-#[must_use]
 pub fn run(words: &[OsString]) -> ExitCode {
     if matches!(words, [_, word] if word == READER_ARGUMENT) {
         return if read_service_files().is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };

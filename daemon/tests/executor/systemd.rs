@@ -12,8 +12,7 @@ use pengine_controller::core::CallEnd;
 use pengine_testing::needs;
 use tempfile::TempDir;
 use zbus::object_server::SignalEmitter;
-use zbus::zvariant::{ObjectPath, OwnedObjectPath};
-use zbus::{Connection, fdo, interface};
+use zbus::{Connection, ObjectPath, OwnedObjectPath, fdo, interface};
 
 use super::bench::{Bench, Resource};
 
@@ -301,8 +300,8 @@ async fn systemd(bus: &Bus) -> (Connection, States) {
     let states: States = Arc::new(Mutex::new(units.into()));
     let (units, additions) = (bus.units.path().to_owned(), Arc::clone(&bus.additions));
     let manager = Manager { states: Arc::clone(&states), jobs: 0, units, additions };
-    let builder = zbus::connection::Builder::address(bus.address.as_str()).unwrap().name("org.freedesktop.systemd1").unwrap();
-    let connection = builder.serve_at("/org/freedesktop/systemd1", manager).unwrap().build().await.unwrap();
+    let builder = zbus::connection::Builder::address(bus.address.as_str()).name("org.freedesktop.systemd1");
+    let connection = builder.serve_at("/org/freedesktop/systemd1", manager).build().await.unwrap();
     (connection, states)
 }
 
@@ -345,7 +344,7 @@ async fn a_failed_unit_is_noticed_between_its_monitors() {
     let (mut exits, web) = (bench.exits(), Resource::new("site", "systemd:web"));
     bench.expect(&web, "start", 0).await;
     bench.expect(&web.repeated(), "monitor", 0).await;
-    let changed = BTreeMap::from([("ActiveState", zbus::zvariant::Value::from("failed"))]);
+    let changed = BTreeMap::from([("ActiveState", zbus::Variant::from("failed"))]);
     let signal = ("org.freedesktop.systemd1.Unit", changed, Vec::<String>::new());
     // The test can't see when the watch has begun.
     let repeat = async {

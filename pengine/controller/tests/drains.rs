@@ -45,7 +45,7 @@ impl Drain {
         config = config.option("placement-strategy", if counts_capacities { "balanced" } else { "default" });
         config = hosts.iter().fold(config, |config, host| config.node(Node::new(host).capacity("memory", MEMORY)));
         config = config.resources(sizes.iter().map(|(name, &size)| guest(name, size)));
-        for pair in Vec::from_iter(sizes.keys().cloned()).chunks_exact(2).filter(|_| chance.u8(..4) == 0) {
+        for pair in Vec::from_iter(sizes.keys().cloned()).as_chunks::<2>().0.iter().filter(|_| chance.u8(..4) == 0) {
             config = config.apart(pair);
             partners.extend([(pair[0].clone(), pair[1].clone()), (pair[1].clone(), pair[0].clone())]);
         }

@@ -200,7 +200,12 @@ mod tests {
             is_child_of_init: true,
         };
         let all = [detached(1, 5, Some("web")), detached(2, 15, Some("db")), detached(3, 15, None), detached(4, 25, None)];
-        let clues = Clues { resource: "web".to_owned(), pid_files: Vec::new(), launches: vec![10..=20], started_since: 0 };
+        let clues = Clues {
+            resource: "web".to_owned(),
+            pid_files: Vec::new(),
+            launches: vec![RangeInclusive::new(10, 20)],
+            started_since: 0,
+        };
         assert_eq!(choose(&clues, &[], &all).processes().map(|process| process.id).collect::<Vec<_>>(), [1, 3]);
     }
 

@@ -1,14 +1,14 @@
 //! The connection to systemd, and what it offers.
 
 use std::path::Path;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 use zbus::connection::Builder;
 use zbus::proxy::CacheProperties;
-use zbus::zvariant::OwnedObjectPath;
-use zbus::{Connection, DBusError as _};
+use zbus::{Connection, DBusError as _, OwnedObjectPath, fdo};
 
 /// This folder exists if systemd manages the machine.
 const BOOTED: &str = "/run/systemd/system";
@@ -18,11 +18,17 @@ const ABSENCES: [&str; 7] = ["ServiceUnknown", "NameHasNoOwner", "NoReply", "Dis
 const OVERLOAD: &str = "LimitsExceeded";
 pub(super) const NO_SUCH_UNIT: &str = "org.freedesktop.systemd1.NoSuchUnit";
 
+/// A reply that we give in the place of systemd.
+#[derive(Debug, zbus::DBusError)]
+#[zbus(prefix = "org.freedesktop.systemd1")]
+enum Refusal {
+    NoSuchUnit(String),
+}
+
 #[zbus::proxy(
     interface = "org.freedesktop.systemd1.Manager",
     default_service = "org.freedesktop.systemd1",
-    default_path = "/org/freedesktop/systemd1",
-    gen_blocking = false
+    default_path = "/org/freedesktop/systemd1"
 )]
 pub(super) trait Manager {
     fn subscribe(&self) -> zbus::Result<()>;
@@ -41,7 +47,7 @@ pub(super) trait Manager {
     fn job_removed(&self, id: u32, job: OwnedObjectPath, unit: String, result: String) -> zbus::Result<()>;
 }
 
-#[zbus::proxy(interface = "org.freedesktop.systemd1.Unit", default_service = "org.freedesktop.systemd1", gen_blocking = false)]
+#[zbus::proxy(interface = "org.freedesktop.systemd1.Unit", default_service = "org.freedesktop.systemd1")]
 pub(super) trait Unit {
     #[zbus(property)]
     fn load_state(&self) -> zbus::Result<String>;
@@ -64,12 +70,12 @@ pub(super) trait Unit {
     fn job(&self) -> zbus::Result<(u32, OwnedObjectPath)>;
 }
 
-#[zbus::proxy(interface = "org.freedesktop.systemd1.Job", default_service = "org.freedesktop.systemd1", gen_blocking = false)]
+#[zbus::proxy(interface = "org.freedesktop.systemd1.Job", default_service = "org.freedesktop.systemd1")]
 pub(super) trait Job {
     fn cancel(&self) -> zbus::Result<()>;
 }
 
-#[zbus::proxy(interface = "org.freedesktop.systemd1.Service", default_service = "org.freedesktop.systemd1", gen_blocking = false)]
+#[zbus::proxy(interface = "org.freedesktop.systemd1.Service", default_service = "org.freedesktop.systemd1")]
 pub(super) trait Service {
     #[zbus(property, name = "Type")]
     fn kind(&self) -> zbus::Result<String>;
@@ -114,13 +120,13 @@ impl Bus {
         let manager = self.manager().await?;
         let path = match manager.load_unit(name).await {
             // Nothing can run under an invalid name, such as that of a template. A failed stop would get the node fenced.
-            Err(zbus::Error::MethodError(error, detail, reply)) if error.ends_with(".InvalidArgs") => {
-                return Err(zbus::Error::MethodError(NO_SUCH_UNIT.try_into()?, detail, reply));
+            Err(zbus::Error::FDO(ref error)) if let fdo::Error::InvalidArgs(detail) = &**error => {
+                return Err(zbus::Error::DBus(Arc::new(Refusal::NoSuchUnit(detail.clone()))));
             }
             path => path?,
         };
         self.exists.store(true, Ordering::Relaxed);
-        UnitProxy::builder(manager.inner().connection()).path(path)?.cache_properties(CacheProperties::No).build().await
+        UnitProxy::builder(manager.inner().connection()).path(path).cache_properties(CacheProperties::No).build().await
     }
 
     /// The same unit as a service, if it is one.
@@ -128,13 +134,13 @@ impl Bus {
         if !name.ends_with(".service") {
             return Ok(None);
         }
-        let service = ServiceProxy::builder(unit.inner().connection()).path(unit.inner().path().to_owned())?;
+        let service = ServiceProxy::builder(unit.inner().connection()).path(unit.inner().path().to_owned());
         service.cache_properties(CacheProperties::No).build().await.map(Some)
     }
 
     pub(super) async fn cancel(&self, job: &OwnedObjectPath) -> zbus::Result<()> {
         let connection = self.connection().await?;
-        JobProxy::builder(&connection).path(job)?.cache_properties(CacheProperties::No).build().await?.cancel().await
+        JobProxy::builder(&connection).path(job).cache_properties(CacheProperties::No).build().await?.cancel().await
     }
 
     /// Makes systemd read its files again. That takes long, so callers that wait at the same time share one reload.
@@ -154,41 +160,46 @@ impl Bus {
         if let Some(connection) = connection.as_ref() {
             return Ok(connection.clone());
         }
-        let builder = self.address.as_deref().map_or_else(Builder::system, Builder::address)?;
+        let builder = self.address.as_deref().map_or_else(Builder::system, Builder::address);
         Ok(connection.insert(builder.build().await?).clone())
     }
 
     /// Closes the connection if an error may have come from it. Returns whether another try may help.
     pub(super) async fn recover_from(&self, error: &zbus::Error) -> bool {
-        if is_absence(error) || !matches!(error, zbus::Error::MethodError(..) | zbus::Error::FDO(_)) {
+        if is_absence(error) || reply_name(error).is_none() {
             *self.connection.lock().await = None;
         }
         (is_absence(error) || is_overload(error)) && self.exists.load(Ordering::Relaxed)
     }
 }
 
-fn is_overload(error: &zbus::Error) -> bool {
+/// The name of the error with which the bus or systemd has replied. None if there was no reply.
+pub(super) fn reply_name(error: &zbus::Error) -> Option<String> {
     match error {
-        zbus::Error::MethodError(name, ..) => name.ends_with(OVERLOAD),
-        zbus::Error::FDO(error) => error.name().ends_with(OVERLOAD),
-        _ => false,
+        zbus::Error::MethodError(name, ..) => Some(name.to_string()),
+        zbus::Error::DBus(error) => Some(error.name().to_string()),
+        // The errors that the D-Bus specification names come in this form, and so do all errors of properties.
+        zbus::Error::FDO(error) => match &**error {
+            fdo::Error::ZBus(cause) => reply_name(cause),
+            error => Some(error.name().to_string()),
+        },
+        _ => None,
     }
+}
+
+fn is_overload(error: &zbus::Error) -> bool {
+    reply_name(error).is_some_and(|name| name.ends_with(OVERLOAD))
 }
 
 /// Whether an error says that the bus or systemd is away, not that systemd refuses.
 fn is_absence(error: &zbus::Error) -> bool {
-    let is_listed = |name: &str| {
+    let is_listed = |name: String| {
         name.strip_prefix("org.freedesktop.DBus.Error.")
             .is_some_and(|name| ABSENCES.iter().any(|absence| name.starts_with(absence)))
     };
     match error {
-        zbus::Error::MethodError(name, ..) => is_listed(name),
-        // Errors of properties come in this form.
-        zbus::Error::FDO(error) => match &**error {
-            zbus::fdo::Error::ZBus(cause) => is_absence(cause),
-            error => is_listed(&error.name()),
-        },
+        zbus::Error::FDO(error) if let fdo::Error::ZBus(cause) = &**error => is_absence(cause),
         zbus::Error::InputOutput(_) | zbus::Error::Connection(..) | zbus::Error::Handshake(_) => true,
-        _ => false,
+        _ => reply_name(error).is_some_and(is_listed),
     }
 }

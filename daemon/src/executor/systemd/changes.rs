@@ -6,8 +6,7 @@ use futures_lite::StreamExt as _;
 use tokio::sync::{Mutex, broadcast};
 use tokio::task::JoinSet;
 use zbus::message::Type;
-use zbus::zvariant::OwnedValue;
-use zbus::{MatchRule, Message, MessageStream};
+use zbus::{MatchRule, Message, MessageStream, OwnedVariant};
 
 use super::bus::Bus;
 
@@ -59,10 +58,10 @@ impl Listener {
         let _ = manager.subscribe().await;
         let rule = MatchRule::builder()
             .msg_type(Type::Signal)
-            .sender("org.freedesktop.systemd1")?
-            .member("PropertiesChanged")?
-            .arg(0, "org.freedesktop.systemd1.Unit")?;
-        let mut signals = MessageStream::for_match_rule(rule.build(), manager.inner().connection(), None).await?;
+            .sender("org.freedesktop.systemd1")
+            .member("PropertiesChanged")
+            .arg(0, "org.freedesktop.systemd1.Unit");
+        let mut signals = MessageStream::for_match_rule(rule.build()?, manager.inner().connection(), None).await?;
         let ((sender, inactive), mut task) = (broadcast::channel(MOST_WAITING), JoinSet::new());
         task.spawn(async move {
             while let Some(Ok(signal)) = signals.next().await {
@@ -76,7 +75,7 @@ impl Listener {
 }
 
 fn inactive_unit(signal: &Message) -> Option<String> {
-    let (_, changed, _): (String, HashMap<String, OwnedValue>, Vec<String>) = signal.body().deserialize().ok()?;
+    let (_, changed, _): (String, HashMap<String, OwnedVariant>, Vec<String>) = signal.body().deserialize().ok()?;
     let state: &str = changed.get("ActiveState")?.downcast_ref().ok()?;
     signal.header().path().filter(|_| is_inactive(state)).map(ToString::to_string)
 }

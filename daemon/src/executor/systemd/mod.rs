@@ -119,11 +119,7 @@ impl Systemd {
 
 /// The outcome if systemd can't be reached, or refuses.
 fn of_error(unit: &str, call: &AgentCall, error: &zbus::Error) -> CallOutcome {
-    let name = match error {
-        zbus::Error::MethodError(name, ..) => name.as_str(),
-        _ => "",
-    };
-    match (name, error) {
+    match (bus::reply_name(error).unwrap_or_default().as_str(), error) {
         // A unit that systemd doesn't know isn't running.
         (NO_SUCH_UNIT, _) if call.action == "stop" => CallOutcome::exited(ocf_status::FINE, ""),
         (NO_SUCH_UNIT, _) => not_installed(unit),

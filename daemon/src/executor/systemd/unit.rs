@@ -7,7 +7,7 @@ use std::time::Duration;
 use futures_lite::StreamExt as _;
 use pengine_controller::core::ExitKind;
 use tokio::time::{Instant, sleep, timeout_at};
-use zbus::zvariant::OwnedObjectPath;
+use zbus::OwnedObjectPath;
 
 use super::super::outcome::{CallOutcome, ocf_status};
 use super::super::process_info::REQUESTS;

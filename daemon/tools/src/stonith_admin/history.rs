@@ -109,7 +109,7 @@ impl Entry {
         let completed = at.map(exact_time);
         let attributes = [
             ("status", Some(status)),
-            ("extended-status", Some(status).filter(|_| self.succeeded_at().is_none())),
+            ("extended-status", self.succeeded_at().is_none().then_some(status)),
             ("exit-reason", reason),
             ("action", Some(&self.action)),
             ("target", Some(&self.target)),

@@ -356,7 +356,7 @@ impl<'o> Rehearsal<'o> {
                     let updates = self.agents.attributes(&self.core.context, operation);
                     self.set_attributes(updates);
                 }
-                (Some(work).filter(|_| !is_cleanup), exited(0))
+                ((!is_cleanup).then_some(work), exited(0))
             }
             refusal => {
                 self.refused.extend((!is_cleanup).then_some(place));

@@ -36,7 +36,7 @@ pub fn digest_of(parameters: &NameValues) -> String {
 fn hexadecimal(md5::Digest(bytes): md5::Digest) -> String {
     const DIGITS: &[u8; 16] = b"0123456789abcdef";
     let mut text = [0; 32];
-    for (pair, byte) in text.chunks_exact_mut(2).zip(bytes) {
+    for (pair, byte) in text.as_chunks_mut::<2>().0.iter_mut().zip(bytes) {
         pair.copy_from_slice(&[DIGITS[usize::from(byte >> 4)], DIGITS[usize::from(byte & 15)]]);
     }
     std::str::from_utf8(&text).unwrap_or_default().to_owned()

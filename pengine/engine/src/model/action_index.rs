@@ -10,9 +10,9 @@ use crate::model::{Action, ActionId, ActionKey, NodeId, ResourceId, Task};
 #[derive(Debug, Clone, Default)]
 struct ActionsWithKey {
     /// Oldest first.
-    all: SmallVec<[ActionId; 4]>,
+    all: SmallVec<ActionId, 4>,
     /// The actions that have a node, sorted by node, then oldest first.
-    by_node: SmallVec<[(NodeId, ActionId); 2]>,
+    by_node: SmallVec<(NodeId, ActionId), 2>,
 }
 
 impl ActionsWithKey {
@@ -23,7 +23,7 @@ impl ActionsWithKey {
 }
 
 /// The actions of a resource with one task, oldest first.
-type ActionsWithTask = SmallVec<[ActionId; 4]>;
+type ActionsWithTask = SmallVec<ActionId, 4>;
 
 /// The lists of one resource, by the position of a predefined task. Nearly all searches are for these, so they need no hashing.
 #[derive(Debug, Clone, Default)]

@@ -70,7 +70,7 @@ pub struct Cluster {
     /// The names of tasks.
     pub tasks: TaskNames,
     /// Resources by id and by history name, in order of creation; see [`Cluster::find`].
-    pub by_name: FxHashMap<SmolStr, SmallVec<[ResourceId; 2]>>,
+    pub by_name: FxHashMap<SmolStr, SmallVec<ResourceId, 2>>,
     /// Nodes by lower-case name.
     pub node_by_name: FxHashMap<String, NodeId>,
     /// Nodes by lower-case id.

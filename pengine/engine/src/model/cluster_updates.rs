@@ -45,7 +45,7 @@ impl Cluster {
             && old != self[resource].id
             && let Some(entry) = self.by_name.get_mut(old.as_str())
         {
-            entry.retain(|&mut at| at != resource);
+            entry.retain(|&at| at != resource);
         }
         if let Some(name) = name {
             self[resource].history_name = Some(name.to_owned());

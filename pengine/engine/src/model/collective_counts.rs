@@ -58,7 +58,7 @@ impl ActionCount {
 }
 
 /// The flags of a part's newest action: over all nodes (`None`), and on each node.
-pub type PartFlags = SmallVec<[(Option<NodeId>, ActionFlags); 2]>;
+pub type PartFlags = SmallVec<(Option<NodeId>, ActionFlags), 2>;
 
 /// The counts of one collective for one task, by node; `None` is over all nodes.
 #[derive(Debug, Clone, Default)]

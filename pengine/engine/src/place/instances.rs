@@ -97,7 +97,7 @@ impl InstanceAssignments {
         let is_full = run.cluster.allowed[self.limits.collective].get(node).is_some_and(|entry| entry.count >= self.optimal);
         let may_have = run[node].is_available() && !run[node].score.is_negative();
         let is_usable = || run.cluster.allowed[instance].get(node).is_some_and(|entry| is_usable(run, node, entry));
-        Some(node).filter(|_| may_have && !is_full && is_usable())
+        (may_have && !is_full && is_usable()).then_some(node)
     }
 
     /// Begins to assign an instance to its current node, before the others. If it prefers another node, a place there is

@@ -173,12 +173,12 @@ fn node_to_promote_on(run: &SchedulerState<'_>, clone: ResourceId, resource: Res
     }
     let node = run.cluster.single_assigned_node(resource)?;
     if !run[resource].managed {
-        return Some(node).filter(|_| run.cluster.role_of(resource) == Role::Promoted);
+        return (run.cluster.role_of(resource) == Role::Promoted).then_some(node);
     }
     let is_launched = run.cluster.launcher_of(node).is_none_or(|launcher| run[launcher].assigned.is_some());
     let has_room = run.cluster.allowed[clone].get(node).is_some_and(|entry| entry.count < node_max);
     let fits = run[resource].priority >= 0 && run[node].is_available() && is_launched && has_room;
-    Some(node).filter(|_| fits)
+    fits.then_some(node)
 }
 
 fn promote(run: &mut PlacementState<'_>, instance: ResourceId) {

@@ -49,7 +49,7 @@ pub fn check_all(run: &mut SchedulerState<'_>) {
 /// The primitives that a history can belong to: all instances of a clone. The last one in the resource tree comes first.
 struct HistoryOwners {
     all: Vec<ResourceId>,
-    active: FxHashMap<NodeId, SmallVec<[ResourceId; 2]>>,
+    active: FxHashMap<NodeId, SmallVec<ResourceId, 2>>,
     /// The agent that all of them are configured with. Nothing if there are several, or if a primitive is no longer configured.
     agent: Option<[Option<String>; 3]>,
 }
@@ -59,7 +59,7 @@ impl HistoryOwners {
         let mut all = run.cluster.by_name.get(name).map(|found| found.to_vec()).unwrap_or_default();
         all.retain(|&resource| run[resource].is_primitive());
         all.sort_by_key(|resource| std::cmp::Reverse(rank.get(resource.index()).copied()));
-        let mut active: FxHashMap<_, SmallVec<_>> = FxHashMap::default();
+        let mut active: FxHashMap<_, SmallVec<_, 2>> = FxHashMap::default();
         for &resource in &all {
             for &node in &run[resource].active_on {
                 let there = active.entry(node).or_default();

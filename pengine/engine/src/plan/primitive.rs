@@ -152,7 +152,7 @@ fn is_expected_node(run: &SchedulerState<'_>, id: ResourceId, node: Option<NodeI
 
 /// Stops a primitive on every node where it is active (ACT-54).
 fn stop(run: &mut SchedulerState<'_>, id: ResourceId, mut optional: bool) {
-    for node in SmallVec::<[NodeId; 4]>::from_slice(&run[id].active_on) {
+    for node in SmallVec::<NodeId, 4>::from(run[id].active_on.as_slice()) {
         if is_expected_node(run, id, Some(node)) {
             continue;
         }

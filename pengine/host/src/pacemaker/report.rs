@@ -88,7 +88,7 @@ impl Archived {
         let mut unpacked = Vec::new();
         let result = packing.unpack_into(&mut unpacked, &self.bytes, LARGEST_INPUT_MIB);
         let spend = |left: u64| left.checked_sub(unpacked.len() as u64);
-        if *self.fits.get_or_init(|| self.allowance.fetch_update(Ordering::Relaxed, Ordering::Relaxed, spend).is_ok()) {
+        if *self.fits.get_or_init(|| self.allowance.try_update(Ordering::Relaxed, Ordering::Relaxed, spend).is_ok()) {
             return result.map(|()| unpacked);
         }
         let reason = format!(

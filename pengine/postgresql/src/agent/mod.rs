@@ -62,7 +62,6 @@ fn fail(exit: Exit, reason: impl std::fmt::Display) -> Exit {
 }
 
 /// Runs the agent with the arguments after the program's name.
-#[must_use]
 pub fn run(arguments: &[OsString]) -> ExitCode {
     let words: Vec<_> = arguments.iter().map(|word| word.to_str().unwrap_or_default()).collect();
     let exit = match words.as_slice() {

@@ -46,7 +46,7 @@ pub(super) fn holds(cluster: &Cluster, demoted: &BTreeMap<String, BTreeSet<Strin
 
 /// The hold of a single primary, which a dependent needs by an order.
 pub(super) fn of_instance(cluster: &Cluster, leaf: ResourceId, node: NodeId, dependent: ResourceId) -> Option<Hold> {
-    let clone = Some(cluster.top_of(leaf)).filter(|_| cluster.has_quorum)?;
+    let clone = cluster.has_quorum.then(|| cluster.top_of(leaf))?;
     hold_with(cluster, clone, node, dependent, &BTreeSet::from([clone]))
 }
 

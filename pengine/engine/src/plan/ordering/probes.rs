@@ -79,7 +79,7 @@ fn is_member_of(run: &SchedulerState<'_>, member: ActionId, collective: ActionId
 /// Orders the stops that a probe may cause after the probe (step 1 of ORD-60).
 fn order_before_restarts(run: &mut SchedulerState<'_>, resource: ResourceId, probe: ActionId, restarts: &RestartReachability) {
     let top = run.cluster.top_of(resource);
-    let followers: SmallVec<[(ActionId, OrderingKinds); 4]> =
+    let followers: SmallVec<(ActionId, OrderingKinds), 4> =
         run.plan.graph.edges_directed(probe, Outgoing).map(|edge| (edge.target(), edge.weight().after)).collect();
     for (then, kinds) in followers {
         let is_top_start =

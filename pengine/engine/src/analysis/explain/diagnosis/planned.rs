@@ -10,7 +10,7 @@ pub(super) fn outcome(schedule: &Schedule<'_>, asked: ResourceId) -> Outcome {
     let (run, stuck) = (&schedule.run, schedule.actions_that_never_run());
     let leaves: BTreeSet<ResourceId> = run.cluster.leaves(asked).into_iter().collect();
     let step = |&id: &ActionId| {
-        let action = Some(&run[id]).filter(|_| !stuck.contains_key(&id))?;
+        let action = (!stuck.contains_key(&id)).then_some(&run[id])?;
         let (leaf, act) =
             (action.resource.filter(|leaf| leaves.contains(leaf))?, Act::of_operation(run.cluster.tasks.name(action.task))?);
         // A fencing stands in for a stop. A start without an agent only completes a migration.
