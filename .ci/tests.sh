@@ -28,6 +28,7 @@ step_examples() {
   build_as_for_tests --examples
   example vm_manager "=> vm runs on c"
   example placement_service "=> web runs on b"
+  example replicas "=> web runs on east2, north1, west1"
   example processes "=> worker runs on b"
   example follow_cluster "  stop webserver on datanode4.abc.com"
   example build_cib "start web on alice"

@@ -161,8 +161,8 @@ pub mod simulate {
 pub mod controller {
     #[doc(inline)]
     pub use pengine_controller::{
-        Capacity, Change, Controller, Error, ErrorKind, Event, Instance, Job, JobId, Migration, NodeStatus, Notice, Outcome,
-        Overcommitment, Preview, Problem, ProblemKind, ResourceStatus, Status, Time,
+        Capacity, Change, Controller, Error, ErrorKind, Event, Instance, Job, JobId, Loss, Migration, NodeStatus, Notice,
+        Outcome, Overcommitment, Preview, Problem, ProblemKind, ResourceStatus, Status, Time,
     };
     #[doc(no_inline)]
     pub use pengine_engine::transition::Work;

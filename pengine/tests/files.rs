@@ -25,7 +25,7 @@ fn an_audit_passes_with_an_accepted_loss() {
     let audit = |accepted, status, part| {
         assert_says(&["audit", "audit-helper-of-one-node.crm", "--accept-loss", accepted], status, &[part])
     };
-    audit("link-oak,link-elm", 0, "Losing link-elm, link-oak is allowed");
+    audit("link-oak,link-elm", 0, "Losing link-elm, link-oak is accepted");
     audit("link-oak", 1, "elm fails: link-elm is lost");
     audit("link", 64, "there is no resource 'link'");
 }

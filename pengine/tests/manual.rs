@@ -104,6 +104,7 @@ fn table<'a>(title: &str, settings: impl IntoIterator<Item = &'a KnownOption>) -
             Accepts::Boolean => "`true`, `false`".to_owned(),
             Accepts::Interval => "a duration".to_owned(),
             Accepts::Integer => "a number".to_owned(),
+            Accepts::Admission => "`any`, `fits`, `host`, `domain:ATTRIBUTE`".to_owned(),
             Accepts::Word(words) | Accepts::ExactWord(words) => format!("`{}`", words.join("`, `")),
             _ => String::new(),
         };

@@ -168,7 +168,7 @@ fn a_host_that_returns_is_filled_on_request() {
     expect(&cluster, "node online b --wait", 0, "b is now out of standby");
     expect(&cluster, "resource rebalance --dry-run", 0, "x from a to b");
     expect(&cluster, "status", 0, "memory 16 of 32 (50%)");
-    expect(&cluster, "resource rebalance --max-moves 1 --wait", 0, "After 1 live migration they use between 25% and 25%");
+    expect(&cluster, "resource rebalance --max-moves 1 --wait", 0, "After 1 move they use between 25% and 25%");
     expect(&cluster, "resource rebalance", 0, "Nothing was changed");
     expect(&cluster, "history", 0, "rebalance");
     assert_valid("status", &serde_json::from_str(&cluster.text("status --output-as json")).unwrap(), "the loads");
@@ -200,6 +200,33 @@ fn a_detour_is_part_of_the_plan() {
     let guests = "primitive x Dummy utilization memory=24\nprimitive y Dummy utilization memory=24\n\
         location l1 x 50: a\nlocation l2 y 50: b\nlocation l3 y -inf: c";
     expect(&Cluster::running(&format!("{HOSTS}{guests}")), "resource move x b --wait", 0, "x migrated from a to b");
+}
+
+const REPLICAS: &str = "node a attributes zone=x\nnode b attributes zone=y\nnode c attributes zone=z\nproperty fencing-enabled=false\n\
+    primitive web Dummy params fake=1 op monitor interval=10s\nclone webs web meta clone-max=2 spread-over=zone min-available=2\n";
+
+#[test]
+fn a_restart_that_the_minimum_holds_up_is_not_carried_out() {
+    let cluster = Cluster::running(REPLICAS);
+    for command in ["resource restart web --wait", "resource param web fake=2 --wait"] {
+        expect(&cluster, command, 1, "leaves none to spare");
+    }
+    expect(&cluster, "explain web", 0, "leaves none to spare");
+    expect(&cluster, "node cordon c --wait", 0, "carried out");
+    expect(&cluster, "status", 0, "c is cordoned");
+}
+
+#[test]
+fn mistyped_counts_amounts_and_domains_are_found() {
+    let mistakes = [
+        (REPLICAS.replace("min-available=2", "min-available=50%"), "write a number of replicas, at least 0"),
+        (REPLICAS.replace("min-available=2", "spread-max=0"), "write a number of replicas, at least 1"),
+        (format!("{REPLICAS}property admission=domain:zoen"), "no node has the attribute 'zoen'"),
+        (format!("{REPLICAS}primitive x Dummy utilization memory=1T"), "'1T' is not an amount of memory"),
+    ];
+    for (text, message) in mistakes {
+        with_file(&text, "check NEW", 1, &[message]);
+    }
 }
 
 #[test]

@@ -15,6 +15,7 @@ pub fn kind(scenario: &Scenario) -> &'static str {
         Scenario::StartFailure { .. } => "start fails",
         Scenario::QuorumLoss => "quorum is lost",
         Scenario::PairFailure { .. } => "two nodes fail",
+        Scenario::DomainFailure { .. } => "a whole domain fails",
     }
 }
 

@@ -29,6 +29,6 @@ pub mod worker;
 pub mod xpath;
 
 pub use controller::{
-    Capacity, Change, Controller, Error, ErrorKind, Event, Input, Instance, Job, JobId, Message, Migration, NodeStatus, Notice,
-    Outcome, Output, Overcommitment, Preview, Problem, ProblemKind, ResourceStatus, Status, Time, rebalance_change,
+    Capacity, Change, Controller, Error, ErrorKind, Event, Input, Instance, Job, JobId, Loss, Message, Migration, NodeStatus,
+    Notice, Outcome, Output, Overcommitment, Preview, Problem, ProblemKind, ResourceStatus, Status, Time, rebalance_change,
 };

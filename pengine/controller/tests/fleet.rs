@@ -132,7 +132,8 @@ fn a_guest_that_grows_migrates_instead_of_stopping_its_neighbour() {
 #[test]
 fn a_change_can_be_refused_if_it_would_stop_another_guest() {
     let mut world = fleet([16, 32, 0], &[("x", 16, "a"), ("y", 24, "b")], |config| config);
-    let refusal = world.cluster.apply(world.now, Change::move_to("x", "b").unless_others_stop());
+    let create = Change::create(Config::builder().resource(guest("z", 24).priority(10)));
+    let refusal = world.cluster.apply(world.now, create.unless_others_stop());
     assert_eq!(refusal, Err(Error::WouldStop(vec!["y".to_owned()])));
     let answer = world.cluster.why_not("x", "b").unwrap();
     assert!(

@@ -21,3 +21,4 @@ mod time_zones;
 mod values;
 mod verdicts;
 mod why_not;
+mod yard;

@@ -316,7 +316,7 @@ fn the_maintenance_of_a_bundle_is_not_ended_on_its_nodes() {
     life.cluster.apply(life.now, Change::manage("box", false)).unwrap();
     life.run(5);
     let text = life.cluster.explain("db").unwrap().to_text();
-    assert!(text.contains("pengine resource manage box") && !text.contains("node maintenance"), "{text}");
+    assert!(text.contains("letting the cluster manage box") && !text.contains("out of maintenance"), "{text}");
 }
 
 #[test]
@@ -339,7 +339,7 @@ fn no_start_is_promised_for_the_connection_to_a_node_in_maintenance() {
     let text = life.cluster.explain("r2").unwrap().to_text();
     assert!(text.contains("once you end the maintenance of r2"), "{text}");
     let text = life.cluster.explain("disk").unwrap().to_text();
-    assert!(text.contains("or else the node is fenced: pengine node maintenance r2 off"), "{text}");
+    assert!(text.contains("or else the node is fenced: taking r2 out of maintenance"), "{text}");
 }
 
 #[test]

@@ -60,7 +60,7 @@ fn the_preview_names_a_host_that_a_swap_overcommits() {
     let world = crowded();
     let preview = world.cluster.preview(&Change::move_to("big", "b")).unwrap();
     let found: Vec<_> = preview.overcommitted.iter().map(|at| (at.node.as_str(), at.total, at.needed)).collect();
-    assert_eq!(found, [("a", 32, 40)], "{preview:?}");
+    assert_eq!(found, [("b", 32, 40)], "{preview:?}");
     assert_eq!(through_json(&preview), preview);
     assert_eq!(world.cluster.preview(&Change::restart("big")).unwrap().overcommitted, []);
 }

@@ -125,6 +125,11 @@ impl<'c> Snapshot<'c> {
         // A changed resource gets its stop or restart here, because the assignment changes actions that exist.
         configuration_changes::check_all(&mut run);
         run.own_scores = OwnScores::of(&run.cluster);
+        // The placer's choices come after that, so that it finds the same scores in each run.
+        for pin in constraints::location::add_pins(&mut run) {
+            let resource = run[pin].resource;
+            place::location::apply(&mut run, pin, resource);
+        }
         Placement { run: place::assign_all(run) }
     }
 }

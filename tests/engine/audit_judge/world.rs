@@ -62,6 +62,7 @@ impl World {
         world.base.machines.log.clear();
         match scenario {
             Scenario::NodeFailure { node } => world.switch_off(&[node]),
+            Scenario::DomainFailure { nodes, .. } => world.switch_off(&Vec::from_iter(nodes.iter().map(String::as_str))),
             Scenario::PairFailure { nodes: [one, other] } => world.switch_off(&[one, other]),
             Scenario::Standby { node } => world.base.cluster.apply(world.base.now, Change::standby(node, true)).unwrap(),
             Scenario::QuorumLoss => world.base.tell(Event::members(&self.online, false)),

@@ -58,6 +58,20 @@ enum NodeCommand {
         #[command(flatten)]
         change: ChangeArgs,
     },
+    /// Let a node keep and restart its resources, and give it no new ones
+    Cordon {
+        /// The node's name
+        node: String,
+        #[command(flatten)]
+        change: ChangeArgs,
+    },
+    /// Let a cordoned node get new resources again
+    Uncordon {
+        /// The node's name
+        node: String,
+        #[command(flatten)]
+        change: ChangeArgs,
+    },
     /// Turn maintenance mode of a node on or off: the cluster doesn't manage resources there
     Maintenance {
         /// The node's name
@@ -179,6 +193,11 @@ impl From<LifetimeArg> for Lifetime {
     }
 }
 
+fn cordon(is_on: bool) -> NodeChange {
+    let (name, value) = (pengine::careful::CORDON.to_owned(), is_on.then(|| "true".to_owned()));
+    NodeChange::Attribute { name, value, lifetime: pengine_control::Lifetime::Forever }
+}
+
 impl NodeArgs {
     pub(super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let (node, node_change, change) = match &self.command {
@@ -189,6 +208,8 @@ impl NodeArgs {
             }
             NodeCommand::Standby { node, switch, change } => (node, NodeChange::Standby { on: *switch == Switch::On }, change),
             NodeCommand::Online { node, change } => (node, NodeChange::Standby { on: false }, change),
+            NodeCommand::Cordon { node, change } => (node, cordon(true), change),
+            NodeCommand::Uncordon { node, change } => (node, cordon(false), change),
             NodeCommand::Maintenance { node, switch, yes, change } => {
                 let maintenance = NodeChange::Maintenance { on: *switch == Switch::On };
                 return change.make_with_warning(daemon, Change::Node { node: node.clone(), change: maintenance }, *yes);

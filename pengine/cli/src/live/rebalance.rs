@@ -1,4 +1,4 @@
-//! `pengine resource rebalance`: evens out the load of the nodes.
+//! `pengine resource rebalance`: evens out the load of the nodes, the replicas and the primaries.
 
 use clap::Args;
 use pengine::Settings;
@@ -13,7 +13,7 @@ use super::change::{ChangeArgs, Submission};
 
 #[derive(Debug, Args)]
 pub(super) struct RebalanceArgs {
-    /// Migrate at most so many resources [default: as many as help]
+    /// Make at most so many moves [default: as many as help]
     #[arg(long, value_name = "COUNT", visible_alias = "limit", value_parser = clap::value_parser!(u32).range(1..))]
     max_moves: Option<u32>,
     #[command(flatten)]
@@ -26,19 +26,21 @@ impl RebalanceArgs {
         let (settings, most) =
             (Settings { now: real_now(), ..Settings::default() }, self.max_moves.map_or(usize::MAX, |most| most as usize));
         let plan = Rebalance::plan(&cib, &settings, most).map_err(|error| CommandError::new(exit_status::FAILED, error))?;
-        let changes = !plan.moves.is_empty() && !self.change.is_dry_run();
-        let end = if plan.moves.is_empty() { "Nothing was changed." } else { self.submit(daemon, &plan)? };
-        let moves =
-            plan.moves.iter().map(|Relocation { resource, from, to, .. }| format!("  * {resource} from {from} to {to}\n"));
-        daemon.show(|_| format!("{plan}\n{}{end}\n", String::from_iter(moves)), &json!({ "rebalance": plan, "changed": changes }))
+        let changes = !plan.is_empty() && !self.change.is_dry_run();
+        let end = if plan.is_empty() { "Nothing was changed." } else { self.submit(daemon, &plan)? };
+        let line =
+            |prefix, Relocation { resource, from, to, .. }: &Relocation| format!("  * {prefix}{resource} from {from} to {to}\n");
+        let switchovers = plan.switchovers.iter().map(|switchover| line("the primary of ", switchover));
+        let moves = String::from_iter(plan.moves.iter().map(|relocation| line("", relocation)).chain(switchovers));
+        daemon.show(|_| format!("{plan}\n{moves}{end}\n"), &json!({ "rebalance": plan, "changed": changes }))
     }
 
     /// Returns what has become of the moves.
     fn submit(&self, daemon: &Daemon, plan: &Rebalance) -> Result<&'static str, CommandError> {
-        let moved = Vec::from_iter(plan.moves.iter().map(|relocation| relocation.resource.clone()));
+        let moved = Vec::from_iter(plan.moves.iter().chain(&plan.switchovers).map(|relocation| relocation.resource.clone()));
         let change = Submission::from(rebalance_change(plan)).naming(&moved);
         if self.change.plan(daemon, &change)?.forecast.is_none_or(|forecast| forecast.actions.is_empty()) {
-            let reason = "nothing was changed, because the cluster would not carry out the moves; it needs quorum, and version 0.1.3 on all nodes";
+            let reason = "nothing was changed, because the cluster would not carry out the moves; it needs quorum, and a DC of this version";
             return Err(CommandError::new(exit_status::FAILED, reason));
         }
         if self.change.is_dry_run() {
@@ -47,9 +49,9 @@ impl RebalanceArgs {
         let deadline = self.change.deadline();
         self.change.carry_out(daemon, &change, deadline)?;
         Ok(if self.change.waits() {
-            "The migrations have ended."
+            "The moves have ended."
         } else {
-            "The migrations have begun; 'pengine status' shows their progress."
+            "The moves have begun; 'pengine status' shows their progress."
         })
     }
 }

@@ -75,7 +75,9 @@ enum ResourceCommand {
     /// Remove the constraints of 'move' and 'ban': 'clear web', or 'clear web NODE' for one node
     #[command(visible_alias = "unmove", aliases = ["unmigrate", "unban"], override_usage = "pengine resource clear [OPTIONS] <RESOURCE>... [NODE]")]
     Clear(OnNodeArgs),
-    /// Even out the load of the nodes by live migrations, and leave no constraint behind
+    /// Set the number of replicas of a clone: 'scale web 5'
+    Scale(configure::ScaleArgs),
+    /// Even out the load, the replicas and the primaries, and leave no constraint behind
     #[command(mut_arg("force", unused_force))]
     Rebalance(RebalanceArgs),
     /// Clear failures, and probe again: 'cleanup' for all, 'cleanup web', or 'cleanup web NODE'
@@ -153,6 +155,7 @@ impl ResourceArgs {
                 args.common.make(daemon, names, &ResourceChange::Clear { node })
             }
             ResourceCommand::Cleanup(args) => args.clean_up(daemon),
+            ResourceCommand::Scale(args) => args.run(daemon),
             ResourceCommand::Rebalance(args) => args.run(daemon),
             ResourceCommand::Refresh(args) => args.run(daemon),
             ResourceCommand::Failcount { resource, node, named_node } => {

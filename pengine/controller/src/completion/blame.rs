@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
 use pengine::record::is_instance;
-use pengine::wanted::{ConfigurationView, Hindrance, Restraint, Shortfall, Wanted};
+use pengine::wanted::{ConfigurationView, Hindrance, ReplicaIssue, ReplicaTrouble, Restraint, Shortfall, Wanted};
 use pengine::{Objection, base_name};
 use pengine_control::{Change, ClusterStatus, NodeChange, ProblemKind, ResourceChange, StepKind};
 
@@ -94,6 +94,7 @@ impl<'a> Blame<'a> {
             return case.warning_if(is_new);
         }
         match issue.what.category() {
+            _ if self.holds_up_own_restart(case) => Some(Weight::Miss),
             ProblemKind::Other => case.warning_if(is_new),
             ProblemKind::StoppedResource => self.of_stopped(case),
             ProblemKind::BlockedResource => self.of_blocked(case),
@@ -103,6 +104,21 @@ impl<'a> Blame<'a> {
             ProblemKind::NotInstalled => self.of_missing_agent(case),
             _ => case.miss_if_caused(),
         }
+    }
+
+    /// Whether replicas go on without the restart or the new parameters that the change has asked for.
+    fn holds_up_own_restart(&self, case: Case<'_>) -> bool {
+        let is_held = |issue: &Issue| {
+            matches!(issue.what, IssueKind::Replicas(ReplicaIssue { what: ReplicaTrouble::Held { is_restart: true, .. }, .. }))
+        };
+        if !is_held(case.issue) {
+            return false;
+        }
+        let primitives = self.view.primitives_of(case.subject);
+        let is_new = !self.old.get(case.subject).into_iter().flatten().any(|old| is_held(old));
+        let is_named =
+            self.expectation.named.iter().flat_map(|name| self.view.primitives_named(name)).any(|id| primitives.contains(id));
+        primitives.iter().any(|id| self.asked.contains(id.as_str())) || edits(self.expectation) && (is_new || is_named)
     }
 
     fn of_stopped(&self, case: Case<'_>) -> Option<Weight> {

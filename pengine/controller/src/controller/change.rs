@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use pengine::careful::{REBALANCE, Rebalance};
+use pengine::audit::Admission;
+use pengine::careful::{CORDON, REBALANCE, Rebalance};
 use pengine::cib::ElementRef;
 use pengine::config::{Config, ConfigBuilder, busy_node_text};
 use pengine::explain::{self, Measure};
@@ -44,6 +45,30 @@ enum Kind {
     /// With at most so many moves.
     Rebalance(u32),
     UnlessOthersStop(Box<Change>),
+    IfAdmitted(Box<Change>, Admission),
+    RestartOn {
+        resource: String,
+        node: String,
+    },
+}
+
+/// A failure that a cluster should survive, for [`Change::if_it_survives`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Loss<'a> {
+    /// That of any one node.
+    Host,
+    /// That of all nodes with one value of this attribute, such as `zone`.
+    Domain(&'a str),
+}
+
+impl Loss<'_> {
+    pub(super) fn admission(self) -> Admission {
+        match self {
+            Self::Host => Admission::Host,
+            Self::Domain(attribute) => Admission::Domain(attribute.to_owned()),
+        }
+    }
 }
 
 impl Change {
@@ -57,16 +82,42 @@ impl Change {
         Self(Kind::Add(Box::new(parts)))
     }
 
-    /// Evens out the load of the nodes by at most so many live migrations. It leaves no constraint behind, and is refused while
-    /// resources start, stop or move.
+    /// Evens out the cluster by at most so many moves: live migrations, replicas that start elsewhere before they stop, and switchovers
+    /// of primaries. It leaves no constraint behind, and is refused while resources start, stop or move.
     pub fn rebalance(most_moves: u32) -> Self {
         Self(Kind::Rebalance(most_moves))
     }
 
     /// The same change, but it fails with [`Error::WouldStop`] if a running resource would end up stopped that it neither stops nor
-    /// removes itself. This costs as much as a preview.
+    /// removes itself, or if a replica would lose its room to another resource. This costs as much as a preview.
     pub fn unless_others_stop(self) -> Self {
         Self(Kind::UnlessOthersStop(Box::new(self)))
+    }
+
+    /// The same change, but it fails with [`Error::NotAdmitted`] if a resource or a replica would lack room that doesn't lack it now.
+    pub fn if_it_fits(self) -> Self {
+        Self(Kind::IfAdmitted(Box::new(self), Admission::Fits))
+    }
+
+    /// The same, and it also fails if such a loss would then leave more instances down than it would now. This simulates each loss. A replica
+    /// for which no node is left counts only if fewer than the minimum remain.
+    pub fn if_it_survives(self, loss: Loss<'_>) -> Self {
+        Self(Kind::IfAdmitted(Box::new(self), loss.admission()))
+    }
+
+    /// Sets the number of replicas of a resource. Those that stay go on running, and a primary is among them.
+    pub fn scale(resource: &str, replicas: u32) -> Self {
+        Self::update(Config::builder().set_instances(resource, replicas))
+    }
+
+    /// Lets a node keep and restart what it runs, and gives it nothing new. Or ends that.
+    pub fn cordon(node: &str, on: bool) -> Self {
+        Self::attribute(node, CORDON, on.then_some("true"))
+    }
+
+    /// Restarts the replica of a resource on one node.
+    pub fn restart_on(resource: &str, node: &str) -> Self {
+        Self(Kind::RestartOn { resource: resource.to_owned(), node: node.to_owned() })
     }
 
     /// Removes a constraint, a node that is off, or a resource. A resource stops first, in order. The controller refuses to
@@ -129,7 +180,7 @@ impl Change {
     }
 
     pub(super) fn has_steps(&self) -> bool {
-        matches!(self.0, Kind::Steps(_) | Kind::UnlessOthersStop(_))
+        matches!(self.0, Kind::Steps(_) | Kind::UnlessOthersStop(_) | Kind::IfAdmitted(..))
     }
 
     /// Moves all resources away from a node, or ends that.
@@ -231,7 +282,7 @@ impl Change {
 #[doc(hidden)]
 #[must_use]
 pub fn rebalance_change(plan: &Rebalance) -> control::Change {
-    let value = (!plan.moves.is_empty()).then(|| plan.to_attribute());
+    let value = (!plan.is_empty()).then(|| plan.to_attribute());
     let change = NodeChange::Attribute { name: REBALANCE.to_owned(), value, lifetime: Lifetime::Reboot };
     control::Change::Node { node: plan.holder.clone(), change }
 }
@@ -259,15 +310,23 @@ impl Controller {
 
 impl State {
     pub(super) fn apply(&mut self, change: Change) -> Result<(), Error> {
-        let (steps, is_guarded) = match change.0 {
-            Kind::Steps(steps) => (steps, false),
-            Kind::UnlessOthersStop(change) => (vec![*change], true),
-            _ => return self.ask(self.ask_for(change)?),
-        };
+        if !change.has_steps() {
+            return self.ask(self.ask_for(change)?);
+        }
         let mut changed = self.clone();
-        steps.into_iter().try_for_each(|step| changed.apply(step))?;
-        if is_guarded {
-            self.check_nothing_stops(&changed)?;
+        match change.0 {
+            Kind::Steps(steps) => steps.into_iter().try_for_each(|step| changed.apply(step))?,
+            Kind::UnlessOthersStop(change) => {
+                changed.apply(*change)?;
+                self.check_nothing_stops(&changed)?;
+            }
+            Kind::IfAdmitted(change, admission) => {
+                changed.apply(*change)?;
+                let [before, after] = [&self.core, &changed.core].map(|core| core.document().cib());
+                self.check_attribute_is_known(&admission)?;
+                admission.check(before, after, &self.core.engine_settings()).map_err(Error::NotAdmitted)?;
+            }
+            _ => debug_assert!(false, "only these kinds have steps"),
         }
         *self = changed;
         Ok(())
@@ -298,11 +357,14 @@ impl State {
                 return Ok(Ask::Change(rebalance_change(&plan.map_err(Error::refused)?)));
             }
             Kind::Refresh(resource) => return Ok(Ask::Refresh { resource, node: None }),
+            Kind::RestartOn { resource, node } => {
+                return self.check_resource(&resource).map(|()| Ask::RestartOn { resource, node });
+            }
             Kind::Command(
                 change @ (control::Change::Node { .. } | control::Change::Resource { .. } | control::Change::Ticket { .. }),
             ) => change,
             // Only a deserializer can make these.
-            Kind::Command(_) | Kind::Steps(_) | Kind::UnlessOthersStop(_) => {
+            Kind::Command(_) | Kind::Steps(_) | Kind::UnlessOthersStop(_) | Kind::IfAdmitted(..) => {
                 return Err(Error::refused("this is not a change that the controller has made"));
             }
         };
@@ -317,6 +379,16 @@ impl State {
             _ => {}
         }
         Ok(Ask::Change(change))
+    }
+
+    /// A misspelt attribute would make no domain, and so admit everything.
+    pub(super) fn check_attribute_is_known(&self, admission: &Admission) -> Result<(), Error> {
+        let Admission::Domain(attribute) = admission else { return Ok(()) };
+        let mut pairs = self.core.document().cib().section("nodes").into_iter().flat_map(ElementRef::descendants);
+        if pairs.any(|pair| pair.attr("name") == Some(attribute)) {
+            return Ok(());
+        }
+        Err(Error::Refused(format!("no node has the attribute '{attribute}'")))
     }
 
     /// A misspelt revocation would leave the real ticket granted.

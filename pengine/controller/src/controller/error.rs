@@ -1,5 +1,6 @@
 //! Why a controller refuses something.
 
+use pengine::audit::Shortage;
 use pengine::config::{ConfigError, MistakeKind};
 use pengine_control::Refusal;
 
@@ -42,6 +43,9 @@ pub enum Error {
     /// These resources would stop, and the change was to be made [unless others stop](super::Change::unless_others_stop).
     #[error("nothing was changed, because {} would stop", .0.join(", "))]
     WouldStop(Vec<String>),
+    /// The change was to be made only [if it fits](super::Change::if_it_fits) or [survives a loss](super::Change::if_it_survives).
+    #[error("nothing was changed, because {0}")]
+    NotAdmitted(Shortage),
     /// The bytes are no saved controller, or they are damaged.
     #[error("this data is not a saved controller, or is damaged; create a new controller from the configuration")]
     Damaged,
@@ -78,7 +82,9 @@ impl Error {
                 ErrorKind::NotFound
             }
             Self::Config(_) | Self::WrongOutcome(_) => ErrorKind::Invalid,
-            Self::Offline(_) | Self::ClosedJob(_) | Self::Refused(_) | Self::WouldStop(_) => ErrorKind::Conflict,
+            Self::Offline(_) | Self::ClosedJob(_) | Self::Refused(_) | Self::WouldStop(_) | Self::NotAdmitted(_) => {
+                ErrorKind::Conflict
+            }
             Self::Damaged | Self::OtherVersion => ErrorKind::Unreadable,
         }
     }

@@ -27,7 +27,7 @@ use serde::{Deserialize, Serialize};
 use crate::core::{CallResult, Core, CoreInput, CoreOutput, Settings, StateChange};
 use crate::worker::{Host, WorkerEffect};
 
-pub use change::{Change, rebalance_change};
+pub use change::{Change, Loss, rebalance_change};
 pub use clients::Message;
 pub use error::{Error, ErrorKind};
 pub use event::Event;

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::NodeState;
 use pengine::transition::Work;
 use pengine::wanted::ConfigurationView;
 use serde::{Deserialize, Serialize};
 
 use super::clients::own_call;
 use super::{Change, Controller, Error, State, Status};
-use crate::core::{Core, Rehearsal, base_name};
+use crate::core::{Rehearsal, base_name};
 
 /// What a change leads to if all its jobs succeed, and nothing else happens. Promotion scores stay as they are.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -65,25 +66,39 @@ impl Controller {
 }
 
 impl State {
-    /// Fails if a changed copy ends without a resource that runs now and would go on running, unless that is removed or told to stop.
+    /// Fails if a changed copy ends without a resource or a replica that runs now and would go on running, unless that is removed or told
+    /// to stop.
     pub(super) fn check_nothing_stops(&self, changed: &Self) -> Result<(), Error> {
         let end_of = |state: &Self| {
             let mut rehearsal = Rehearsal::for_embedder(&state.core, &self.core);
             rehearsal.settle().map(|()| rehearsal.core).map_err(Error::of)
         };
-        let running = |core: &Core| {
-            let resources = Status::of(core).resources.into_iter();
-            BTreeSet::from_iter(resources.filter(|resource| !resource.instances.is_empty()).map(|resource| resource.name))
-        };
-        let end = end_of(changed)?;
+        let (now, end) = (Status::of(&self.core), end_of(changed)?);
         let view = ConfigurationView::of(end.document().cib(), &end.engine_settings());
-        let mut stopped = &running(&self.core) - &running(&end);
+        let mut stopped = losers(&now, &Status::of(&end));
         stopped.retain(|name| view.primitives().contains_key(name) && !view.is_told_to_stop(name));
         if !stopped.is_empty() {
-            stopped = &stopped & &running(&end_of(self)?);
+            stopped = &stopped & &losers(&Status::of(&end_of(self)?), &Status::of(&end));
         }
         if stopped.is_empty() { Ok(()) } else { Err(Error::WouldStop(stopped.into_iter().collect())) }
     }
+}
+
+/// The resources that no longer run, and those that lack a replica because it has lost its room on a node that is still in use.
+fn losers(before: &Status, after: &Status) -> BTreeSet<String> {
+    let in_use = after.nodes.iter().filter(|node| node.state == NodeState::Online && !node.standby);
+    let in_use = BTreeSet::from_iter(in_use.map(|node| &node.name));
+    let resources = BTreeMap::from_iter(after.resources.iter().map(|resource| (&resource.name, resource)));
+    let mut found = BTreeSet::new();
+    for old in before.resources.iter().filter(|old| !old.instances.is_empty()) {
+        let has_lost = resources.get(&old.name).is_none_or(|new| {
+            let could_stay = old.instances.iter().filter(|instance| in_use.contains(&instance.node)).count();
+            let due = new.wanted_instances.map_or(could_stay, |wanted| could_stay.min(wanted as usize));
+            new.instances.is_empty() || !new.needs.is_empty() && new.instances.len() < due
+        });
+        found.extend(has_lost.then(|| old.name.clone()));
+    }
+    found
 }
 
 /// Follows the work back from the state after it.

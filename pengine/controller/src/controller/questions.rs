@@ -1,9 +1,9 @@
 //! Asks why the cluster is as it is, and what it would survive.
 
-use pengine::audit::{Verdict, audit};
-use pengine::explain::{Diagnosis, diagnose_with};
+use pengine::audit::{Shortage, Verdict, audit};
+use pengine::explain::{Diagnosis, Tool, diagnose_with};
 
-use super::{Controller, Error};
+use super::{Controller, Error, Loss};
 
 impl Controller {
     /// Explains why a resource runs where it does, or why it doesn't run. [`Diagnosis::to_text`] has it in sentences.
@@ -15,12 +15,26 @@ impl Controller {
     pub fn explain(&self, resource: &str) -> Result<Diagnosis, Error> {
         self.state.check_resource(resource)?;
         let core = &self.state.core;
-        diagnose_with(core.planner(), self.cib(), &core.engine_settings(), resource, None).map_err(Error::refused)
+        let mut diagnosis =
+            diagnose_with(core.planner(), self.cib(), &core.engine_settings(), resource, None).map_err(Error::refused)?;
+        diagnosis.tool = Tool::Library;
+        Ok(diagnosis)
+    }
+
+    /// Tries the loss of each host or domain, and lists those that would leave something down. It is much cheaper than an audit.
+    ///
+    /// # Errors
+    ///
+    /// No node has the attribute of the domains.
+    pub fn shortages(&self, loss: Loss<'_>) -> Result<Vec<Shortage>, Error> {
+        let admission = loss.admission();
+        self.state.check_attribute_is_known(&admission)?;
+        Ok(admission.shortages(self.cib(), &self.state.core.engine_settings()))
     }
 
     /// Tries each single failure on a copy of the cluster, and says whether the services survive it.
     #[must_use]
     pub fn audit(&self) -> Verdict {
-        audit(self.cib(), &self.state.core.engine_settings())
+        audit(self.cib(), &self.state.core.engine_settings()).without_commands()
     }
 }

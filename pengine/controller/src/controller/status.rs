@@ -50,6 +50,9 @@ pub struct ResourceStatus {
     pub name: String,
     /// Where it is active, by the names of the nodes.
     pub instances: Vec<Instance>,
+    /// How many instances it is configured to have. None if it runs on each node.
+    #[serde(default)]
+    pub wanted_instances: Option<u32>,
     /// How often it has failed on each online node where it has. A failed start or stop counts as 1,000,000.
     pub fail_counts: BTreeMap<String, u32>,
     /// How much each instance needs, by the names of the capacities.
@@ -149,7 +152,7 @@ impl Status {
             let instance = resource.node.clone().map(|node| Instance { node, promoted, failed, unknown });
             resources.entry(base_name(&resource.id)).or_default().extend(instance);
         }
-        let mut fail_counts = fail_counts(&reading.status);
+        let (mut fail_counts, counts) = (fail_counts(&reading.status), &reading.utilization.instances);
         let resource = |(name, mut instances): (&str, Vec<Instance>)| {
             instances.sort_by(|first, second| first.node.cmp(&second.node));
             let needs = reading.utilization.needs.get(name).cloned().unwrap_or_default();
@@ -158,6 +161,7 @@ impl Status {
             ResourceStatus {
                 name: name.to_owned(),
                 instances,
+                wanted_instances: counts.get(name).copied().unwrap_or(Some(1)),
                 migration,
                 fail_counts: fail_counts.remove(name).unwrap_or_default(),
                 needs,

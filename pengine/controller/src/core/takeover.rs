@@ -50,6 +50,9 @@ pub struct NodeDetails {
     /// Its daemon has looked for an sbd with disks, and found none.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub lacks_sbd: bool,
+    /// Its daemon knows the settings for replicas, cordons, preemption and admission.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_placer: bool,
 }
 
 /// The state in which a node joins (NODE-38).

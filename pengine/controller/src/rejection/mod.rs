@@ -49,6 +49,11 @@ pub enum Rejection {
     #[error("the node attribute '{0}' is reserved for the cluster's own records; choose another name")]
     OwnRecord(String),
 
+    #[error("{UNCHANGED} {0}. The cluster option 'admission' asks for this check. {OVERRIDE}")]
+    NotAdmitted(pengine::audit::Shortage),
+    #[error("{UNCHANGED} the daemon on {node} doesn't know the setting '{setting}'. Upgrade all nodes first")]
+    UnknownToNode { setting: String, node: String },
+
     #[error("the list of changes is empty")]
     NoChanges,
     #[error("there are {0} changes, but at most {most} can be applied together in one request", most = Change::MAX_SEVERAL)]

@@ -1,7 +1,7 @@
 //! Tells what has happened before an expectation failed, and why.
 
 use pengine::Cib;
-use pengine::explain::{Diagnosis, diagnose};
+use pengine::explain::{Diagnosis, Tool, diagnose};
 use pengine::report::passage::{Item, Passage, PassageKind};
 
 use super::cluster::Cluster;
@@ -22,10 +22,7 @@ impl Cluster {
             Question::Primitive(name) if self.runs_beyond_split(name) => {
                 vec![format!("This is a split brain: {name} also runs on a node that is cut off, and that nobody has fenced.")]
             }
-            Question::Primitive(name) => self.unnoticed_death(name).map_or_else(
-                || self.controller.explain(name).map(|diagnosis| essence(&diagnosis)).unwrap_or_default(),
-                |text| vec![text],
-            ),
+            Question::Primitive(name) => self.unnoticed_death(name).map_or_else(|| self.explanation(name), |text| vec![text]),
             Question::Action(action) => reasons_for(action).unwrap_or_default(),
             Question::Cluster => {
                 let problems: Vec<String> = self.controller.status().problems.iter().map(ToString::to_string).collect();
@@ -35,6 +32,13 @@ impl Cluster {
         let unused: Vec<String> = self.faults.unused().map(|fault| fault.line.clone()).collect();
         let unused = list("These lines have had no effect, because the cluster has not called the operation:", &unused);
         [story].into_iter().chain(unused).chain(answer).collect()
+    }
+
+    /// Administrators write scenarios, so the remedies are commands.
+    fn explanation(&self, primitive: &str) -> Vec<String> {
+        let Ok(mut diagnosis) = self.controller.explain(primitive) else { return Vec::new() };
+        diagnosis.tool = Tool::default();
+        essence(&diagnosis)
     }
 
     fn runs_beyond_split(&self, primitive: &str) -> bool {

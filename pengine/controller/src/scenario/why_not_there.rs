@@ -21,7 +21,9 @@ impl Controller {
         nodes.retain(|verdict| verdict.node == node || verdict.chosen);
         nodes.sort_by_key(|verdict| verdict.node != node);
 
-        let question = Question::default().expect(&format!("resource {resource} running also on {node}"));
+        let question = Question::default()
+            .expect(&format!("resource {resource} running also on {node}"))
+            .commands_for(pengine::explain::Tool::Library);
         // The document has the membership, too. That of the settings would outlast each fencing in a trial.
         let settings = Settings { membership: Vec::new(), ..core.engine_settings() };
         let mut answer = question.answer(self.cib(), &settings).map_err(|error| Error::Refused(error.to_string()))?;

@@ -2,7 +2,7 @@
 
 use pengine::fencing::UselessWatchdogs;
 use pengine::outcome::Override;
-use pengine::wanted::{Duplicate, Shortfall, Wanted};
+use pengine::wanted::{Duplicate, ReplicaIssue, Shortfall, Wanted};
 use pengine_control::{FailedFencing, Failure, Problem, ProblemKind};
 use serde::{Deserialize, Serialize};
 
@@ -262,6 +262,11 @@ pub enum IssueKind {
         node: String,
         change: String,
     },
+    /// Replicas are missing, are unevenly spread, or can't go on with a planned change.
+    Replicas(ReplicaIssue),
+    Cordoned {
+        node: String,
+    },
 }
 
 /// What has become of a resource after a failure.
@@ -372,6 +377,7 @@ impl Issue {
             | Kind::FailedPromotion { resource, .. }
             | Kind::RefusedMigration { resource, .. }
             | Kind::Unmoved { resource, .. }
+            | Kind::Replicas(ReplicaIssue { resource, .. })
             | Kind::MissingTicket { resource } => resource,
             Kind::LeftoverMove(found) => found.resource().unwrap_or_default(),
             Kind::UncleanNode { node, .. }
@@ -387,6 +393,7 @@ impl Issue {
             | Kind::ConfigurationSetAside { node, .. }
             | Kind::UnacknowledgedChange { node, .. }
             | Kind::Rolling { node, .. }
+            | Kind::Cordoned { node }
             | Kind::CannotLeave { node }
             | Kind::FencingLoop { node, .. }
             | Kind::FailedAlert { node, .. }

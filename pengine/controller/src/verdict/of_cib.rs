@@ -8,7 +8,7 @@ use pengine::config::CALLER_DEVICE;
 use pengine::explain::{Chain, Fact, Subject, chains};
 use pengine::fencing::FenceSetup;
 use pengine::report::document::{ClusterStatus, NodeStatus, NodeType, PrimitiveStatus, ResourceStatus};
-use pengine::wanted::{Assessment, Circumstances, Hindrance, Redundancy, Shortfall, Wanted};
+use pengine::wanted::{Assessment, Circumstances, Hindrance, Redundancy, ReplicaTrouble, Shortfall, Wanted};
 use pengine::{Cib, Settings, Snapshot, Utilization, base_name};
 
 use super::{Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, levels, outage, replicas};
@@ -52,6 +52,7 @@ impl Verdict {
             passed_over,
             refused,
             unmoved,
+            replicas: of_replicas,
             without_ticket,
             ignores_quorum,
             starting,
@@ -87,6 +88,13 @@ impl Verdict {
         }
         for (resource, node) in unmoved {
             issues.push(Issue::problem(IssueKind::Unmoved { resource: resource.clone(), node }, Remedy::Explain { resource }));
+        }
+        for issue in of_replicas {
+            let explain = Remedy::Explain { resource: issue.resource.clone() };
+            issues.push(match issue.what {
+                ReplicaTrouble::Uneven { .. } => Issue::note(IssueKind::Replicas(issue), Remedy::Rebalance),
+                _ => Issue::problem(IssueKind::Replicas(issue), explain),
+            });
         }
         issues.extend(bans::leftovers(cib, settings));
         issues.extend(redundancy.iter().flat_map(|redundancy| replicas::issues(redundancy, status)));

@@ -1,8 +1,9 @@
 //! Work on a cluster that somebody has begun, and that is easy to overlook.
 
 use pengine::Cib;
-use pengine::cib::ElementRef;
+use pengine::careful::CORDON;
 use pengine::cib::edit::pairs_named;
+use pengine::cib::{ElementRef, is_true};
 
 use super::{Issue, IssueKind, Remedy};
 
@@ -11,8 +12,13 @@ pub const ROLL: &str = "pengine-roll";
 
 /// The nodes that have this attribute, each with the node of its roll.
 pub fn rolled_nodes(cib: &Cib) -> impl Iterator<Item = (&str, &str)> {
+    nodes_with(cib, ROLL)
+}
+
+/// The nodes that have a permanent attribute, each with its value.
+fn nodes_with<'c>(cib: &'c Cib, name: &'static str) -> impl Iterator<Item = (&'c str, &'c str)> {
     let nodes = cib.section("nodes").into_iter().flat_map(ElementRef::children);
-    nodes.filter_map(|node| node.attr("uname").zip(pairs_named(node, "instance_attributes", ROLL).next()?.attr("value")))
+    nodes.filter_map(move |node| node.attr("uname").zip(pairs_named(node, "instance_attributes", name).next()?.attr("value")))
 }
 
 pub(super) fn notes(cib: &Cib, stops_all: bool) -> impl Iterator<Item = Issue> {
@@ -20,7 +26,11 @@ pub(super) fn notes(cib: &Cib, stops_all: bool) -> impl Iterator<Item = Issue> {
     let all_stopped = stops_all.then(|| Issue::note(IssueKind::AllStopped, start()));
     let roll =
         |(node, origin): (&str, &str)| Issue::note(IssueKind::Rolling { node: node.to_owned(), origin: origin.to_owned() }, None);
-    all_stopped.into_iter().chain(rolled_nodes(cib).map(roll))
+    let cordon = |(node, _): (&str, &str)| {
+        Issue::note(IssueKind::Cordoned { node: node.to_owned() }, Remedy::Uncordon { node: node.to_owned() })
+    };
+    let cordons = nodes_with(cib, CORDON).filter(|(_, value)| is_true(value)).map(cordon);
+    all_stopped.into_iter().chain(rolled_nodes(cib).map(roll)).chain(cordons)
 }
 
 #[cfg(test)]

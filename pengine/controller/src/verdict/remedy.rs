@@ -60,6 +60,10 @@ pub enum Remedy {
         node: String,
     },
     ShowTickets,
+    Rebalance,
+    Uncordon {
+        node: String,
+    },
     RestoreQuorum,
     StartOrUnlist {
         node: String,

@@ -16,13 +16,18 @@ pub(crate) const VERSION: [&str; 3] = ["admin_epoch", "epoch", "num_updates"];
 pub fn status_of(cib: &Cib, read: &document::ClusterStatus) -> ClusterStatus {
     ClusterStatus {
         nodes: read.nodes.iter().map(of_node).collect(),
-        resources: read.primitives().into_iter().flat_map(of_primitive).collect(),
+        resources: read.primitives().into_iter().filter(|primitive| !is_surplus(primitive)).flat_map(of_primitive).collect(),
         failures: failures(read),
         have_quorum: has_quorum(cib),
         transition: TransitionStatus { state: TransitionState::Idle, ..TransitionStatus::default() },
         version: version_of(cib),
         ..ClusterStatus::default()
     }
+}
+
+/// The scheduler makes up an instance for the history of a node on which a clone doesn't run.
+fn is_surplus(primitive: &document::PrimitiveStatus) -> bool {
+    primitive.orphaned && primitive.nodes.is_empty() && pengine::base_name(&primitive.id) != primitive.id
 }
 
 /// The version in the attributes of a document.

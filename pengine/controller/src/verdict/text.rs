@@ -174,6 +174,8 @@ impl fmt::Display for IssueKind {
             Self::RefusedMigration { resource, targets } => {
                 format!("the live migration of {resource} to {} was refused, so it still runs on its source", list(targets))
             }
+            Self::Replicas(issue) => issue.to_string(),
+            Self::Cordoned { node } => format!("{node} is cordoned, so it gets no new resources"),
             Self::Unmoved { resource, node } => {
                 format!("{resource} was told to move to {node}, but stays where it is: it has no room there, or a mandatory constraint or an infinite stickiness prevents it")
             }
@@ -424,6 +426,8 @@ impl fmt::Display for Remedy {
                 format!("run '{ban}', boot {node}, repair {resource} there, and then delete that constraint")
             }
             Self::StartOrGiveUp(awaited) => awaited.advice(),
+            Self::Uncordon { node } => pengine_command(&["node", "uncordon", node]),
+            Self::Rebalance => pengine_command(&["resource", "rebalance"]),
             Self::ShowTickets => pengine_command(&["ticket", "list"]),
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or remove the node from corosync's node list"),

@@ -52,7 +52,7 @@ impl Owner {
     fn live_pairs<'c>(&self, element: ElementRef<'c>) -> Vec<(&'c str, ElementRef<'c>)> {
         let is_live = |name: &&str| match self {
             Self::Cluster => OPTIONS.contains(name),
-            Self::Node(_) => matches!(*name, "standby" | "maintenance") || name.starts_with(OWN),
+            Self::Node(_) => matches!(*name, "standby" | "maintenance" | "cordon") || name.starts_with(OWN),
             Self::Defaults | Self::Resource(_) => matches!(*name, "maintenance" | "is-managed"),
         };
         let sets = element.children_named(self.kind_of_sets()).filter(|set| set.child("rule").is_none());

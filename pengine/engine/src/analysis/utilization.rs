@@ -14,6 +14,8 @@ pub struct Utilization {
     pub loads: BTreeMap<String, BTreeMap<String, Load>>,
     /// What each primitive needs of them.
     pub needs: BTreeMap<String, BTreeMap<String, u64>>,
+    /// How many instances each primitive in a clone or a bundle should have. None if it runs on each node.
+    pub instances: BTreeMap<String, Option<u32>>,
     /// The live migrations that are under way.
     pub migrations: Vec<Relocation>,
 }
@@ -41,6 +43,10 @@ impl Snapshot<'_> {
             );
         }
         for (id, resource) in cluster.resources.iter().filter(|(_, resource)| resource.is_primitive()) {
+            let top = &cluster[cluster.top_of(id)];
+            if let Some(config) = top.clone_config() {
+                found.instances.insert(resource.xml_id.clone(), top.meta("clone-max").map(|_| config.max));
+            }
             let target = cluster.migration_target(id);
             let nodes = BTreeSet::from_iter(resource.active_on.iter().chain(&resource.dangling_sources).copied().chain(target));
             if let Some((from, to)) = nodes.iter().copied().find(|&node| Some(node) != target).zip(target) {

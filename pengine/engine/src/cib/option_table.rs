@@ -18,6 +18,8 @@ pub enum Accepts {
     Word(&'static [&'static str]),
     /// One of these words exactly.
     ExactWord(&'static [&'static str]),
+    /// `any`, `fits`, `host`, or `domain:` with the name of a node attribute.
+    Admission,
 }
 
 /// A cluster option.
@@ -55,7 +57,7 @@ const fn renamed(
     KnownOption { name, old_name: Some(old), default, accepts, description }
 }
 
-use Accepts::{Any, Boolean, ExactWord, Integer, Interval, Word};
+use Accepts::{Admission, Any, Boolean, ExactWord, Integer, Interval, Word};
 
 const QUORUM_POLICIES: &[&str] = &["stop", "freeze", "ignore", "demote", "fence", "suicide"];
 const FENCING_ACTIONS: &[&str] = &["reboot", "off"];
@@ -105,6 +107,8 @@ pub const OTHER_OPTIONS: &[KnownOption] = &[
     option("daemon-restart-timeout", "10s", Interval, "How long pengined waits for a crashed daemon before it fences the node; 0 doesn't wait"),
     option("fencing-loop-off", "true", Boolean, "Let pengined switch a node off when it fences it for the third time in a row for the same failed stop"),
     option("make-room", "false", Boolean, "Let pengined move healthy resources if another one would otherwise stay down"),
+    option("preemption", "lower-priority", Word(&["lower-priority", "never"]), "Whether pengined stops resources of lower priority for one that fits nowhere"),
+    option("admission", "any", Admission, "Let pengined refuse a change unless it fits ('fits'), or survives the loss of a node ('host') or a domain ('domain:ATTRIBUTE')"),
     option("cluster-recheck-interval", "15min", Interval, "How often the scheduler runs even if nothing has changed"),
     option("election-timeout", "2min", Interval, "How long the election of a coordinator may take"),
     option("shutdown-escalation", "20min", Interval, "How long a node that shuts down waits for its resources"),
@@ -135,6 +139,9 @@ impl Accepts {
             }
             Word(words) => words.iter().any(|word| text.eq_ignore_ascii_case(word)),
             ExactWord(words) => words.contains(&text),
+            Admission => {
+                ["any", "fits", "host"].contains(&text) || text.strip_prefix("domain:").is_some_and(|name| !name.is_empty())
+            }
         }
     }
 }

@@ -42,6 +42,9 @@ pub const CLONE_ATTRIBUTES: &[KnownOption] = &[
 pub const RARE_ATTRIBUTES: &[KnownOption] = &[
     option("ordered", "", Boolean, "Start the members or instances one after the other"),
     option("clone-min", "0", Integer, "How many instances must run before what is ordered after the clone starts"),
+    option("spread-over", "", Any, "Let pengined spread the instances over the values of this node attribute, such as zone"),
+    option("spread-max", "", Integer, "How many instances one value of that attribute may get"),
+    option("min-available", "0", Integer, "How many instances pengined keeps serving during a standby, a restart or a change of parameters"),
     option("promoted-node-max", "1", Integer, "How many instances may be promoted on one node"),
     option("globally-unique", "false", Boolean, "Give each instance a name of its own"),
 ];

@@ -148,6 +148,11 @@ impl ConfigBuilder {
         self.option(crate::analysis::careful::MAKE_ROOM, may_move)
     }
 
+    /// Whether a running resource may be stopped for one with a higher [priority](Resource::priority).
+    pub fn preemption(self, preemption: super::Preemption) -> Self {
+        self.option(crate::analysis::careful::PREEMPTION, preemption.as_str())
+    }
+
     /// Sets any of Pacemaker's cluster options.
     pub fn option(mut self, name: impl Into<String>, value: impl ToString) -> Self {
         self.options.set(name, value);

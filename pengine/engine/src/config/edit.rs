@@ -7,6 +7,10 @@ use super::resource::PRIORITY;
 use crate::analysis::explain::{ValueList, owner_named, set_value};
 use crate::cib::edit::{is_resource, pairs_named};
 use crate::cib::{Cib, ElementRef, parse_integer};
+use crate::model::{MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
+
+/// The meta-attributes that only a clone reads. An edit may name the resource in the clone.
+const OF_REPLICAS: [&str; 4] = ["clone-max", SPREAD_OVER, SPREAD_MAX, MIN_AVAILABLE];
 
 #[derive(Debug, Clone)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -58,6 +62,16 @@ impl Edit {
                 }
                 with_clone(owner).id().unwrap_or(id).clone_into(&mut target);
             }
+            if self.list == ValueList::Meta && OF_REPLICAS.contains(&self.name.as_str()) {
+                let Some(clone) =
+                    owner.ancestry().find(|part| matches!(part.name(), "clone" | "master")).and_then(ElementRef::id)
+                else {
+                    return vec![
+                        MistakeKind::Inconsistent.about(id, format!("'{id}' has no replicas: create it with instances(…)")),
+                    ];
+                };
+                clone.clone_into(&mut target);
+            }
         }
         let value = match &self.value {
             NewValue::Set(value) => Some(value.clone()),
@@ -94,6 +108,11 @@ impl ConfigBuilder {
     /// Sets one [need](super::Resource::needs) of a resource that exists. It goes on running, unless its node has no room for that.
     pub fn set_need(self, resource: &str, name: &str, amount: u32) -> Self {
         self.edit(Owner::Resource(resource.to_owned()), ValueList::Utilization, name, NewValue::Set(amount.to_string()))
+    }
+
+    /// Sets the number of [instances](super::Resource::instances) of a resource that has some. Those that stay go on running.
+    pub fn set_instances(self, resource: &str, count: u32) -> Self {
+        self.set_meta(resource, "clone-max", count)
     }
 
     /// Sets one [meta-attribute](super::Resource::meta) of a resource that exists.

@@ -48,7 +48,7 @@ pub use builder::ConfigBuilder;
 pub use constraint::{Colocation, Constraint, Location, Order, Set, Ticket, TicketLoss};
 pub use error::{ConfigError, Mistake, MistakeKind};
 pub use node::Node;
-pub use options::{Fencing, NoQuorum, Strategy};
+pub use options::{Fencing, NoQuorum, Preemption, Strategy};
 pub use resource::{Monitor, OnFail, Operation, Promotion, Resource};
 pub use rule::{Attribute, Rule, attribute};
 pub use state::ClusterState;

@@ -38,6 +38,25 @@ impl NoQuorum {
     }
 }
 
+/// Whether a running resource may be stopped for another one that fits nowhere.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Preemption {
+    /// As few as possible are stopped, and only with a lower priority. This is the default.
+    LowerPriority,
+    /// The other one waits.
+    Never,
+}
+
+impl Preemption {
+    pub(super) fn as_str(self) -> &'static str {
+        match self {
+            Self::LowerPriority => "lower-priority",
+            Self::Never => "never",
+        }
+    }
+}
+
 /// Which node a resource takes, among those that have room for it and the best score.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]

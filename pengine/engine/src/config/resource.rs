@@ -7,6 +7,7 @@ use super::part::{Part, Values, time};
 use crate::agent::AgentName;
 use crate::analysis::check::CALLER;
 use crate::cib::Score;
+use crate::model::{MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
 
 /// The cluster places a group or clone as a whole, so it reads this meta-attribute only from the outermost resource.
 pub(super) const PRIORITY: &str = "priority";
@@ -261,6 +262,24 @@ impl Resource {
     /// It runs on so many nodes.
     pub fn instances(self, count: u32) -> Self {
         self.clone_meta("clone-max", count)
+    }
+
+    /// Its replicas are spread over the values of a node [attribute](super::Node::attribute), such as `zone`. A new replica goes to the
+    /// domain that has the fewest. Only a rebalance moves a healthy one. Without [`Self::instances`], it runs on each node.
+    pub fn spread_over(self, attribute: &str) -> Self {
+        self.clone_meta(SPREAD_OVER, attribute)
+    }
+
+    /// No domain of [`Self::spread_over`] gets more than so many replicas, even if one stays down for that.
+    pub fn at_most_per_domain(self, count: u32) -> Self {
+        self.clone_meta(SPREAD_MAX, count)
+    }
+
+    /// Drains, restarts and new parameters leave so many replicas serving. A replica serves once its monitor has succeeded. Failures and
+    /// fencing don't wait for that, and neither does a resource with a higher priority that fits nowhere else. Without
+    /// [`Self::instances`], it runs on each node.
+    pub fn min_available(self, count: u32) -> Self {
+        self.clone_meta(MIN_AVAILABLE, count)
     }
 
     /// It runs on each node, and one instance is promoted.

@@ -5,7 +5,10 @@ use std::sync::Arc;
 use crate::cib::{PlacementStrategy, Score};
 use crate::model::{Cluster, Colocation, NodeId, ResourceId, Role, SchedulerState, amount};
 
-/// The scores of the primitives before colocations and capacities count. A negative score stands for all that forbids a node.
+/// How the name of the transient attribute begins that stores the placer's choice of a node. The primitive's id follows.
+pub const ASSIGNED: &str = "#assigned-";
+
+/// The scores of the primitives before colocations, capacities and the placer's choices count. A negative score stands for all that forbids a node.
 #[derive(Debug)]
 pub struct OwnScores {
     nodes: usize,
@@ -15,7 +18,9 @@ pub struct OwnScores {
 impl OwnScores {
     /// None if the resources don't compete.
     pub fn of(cluster: &Cluster) -> Option<Arc<Self>> {
-        if !cluster.counts_capacities() && !cluster.colocations.iter().any(|(_, colocation)| colocation.keeps_apart()) {
+        let has_partners = || cluster.colocations.iter().any(|(_, colocation)| colocation.keeps_domains_apart());
+        if !(cluster.counts_capacities() || has_partners() || cluster.top.iter().any(|&top| cluster.replica_rules(top).has_any()))
+        {
             return None;
         }
         let nodes = cluster.nodes.len();
@@ -43,6 +48,11 @@ impl Colocation {
     /// Whether its resources must never share a node.
     pub fn keeps_apart(&self) -> bool {
         self.score.is_minus_infinite() && self.is_plain()
+    }
+
+    /// Whether its resources must never be on nodes with the same value of its attribute. That includes [`Self::keeps_apart`].
+    pub fn keeps_domains_apart(&self) -> bool {
+        self.score.is_minus_infinite() && self.dependent_role.is_none() && self.primary_role.is_none()
     }
 }
 
@@ -76,6 +86,28 @@ impl Cluster {
         self.colocated(leaf, Colocation::keeps_apart)
     }
 
+    /// The primitives that must never share a domain with one, each with the node attribute that names the domains.
+    pub fn domain_partners(&self, leaf: ResourceId) -> Vec<(ResourceId, &str)> {
+        let mut found = Vec::new();
+        for own in self.ancestry(leaf) {
+            let colocations = self[own].this_with.iter().chain(&self[own].with_this).map(|&id| &self[id]);
+            for colocation in colocations.filter(|colocation| colocation.keeps_domains_apart()) {
+                let other = if colocation.dependent == own { colocation.primary } else { colocation.dependent };
+                found.extend(self.leaves(other).into_iter().map(|partner| (partner, colocation.attribute.as_str())));
+            }
+        }
+        found
+    }
+
+    /// Whether a resource is a primitive whose node the placer has to know: it has needs or partners, or its clone has rules for replicas.
+    pub fn competes(&self, leaf: ResourceId) -> bool {
+        let has_partners =
+            |own: ResourceId| self[own].this_with.iter().chain(&self[own].with_this).any(|&id| self[id].keeps_domains_apart());
+        self[leaf].is_primitive()
+            && !self[self.outermost_of(leaf)].removed
+            && (self.needs(leaf).next().is_some() || self.ancestry(leaf).any(has_partners) || self.replica_rules(leaf).has_any())
+    }
+
     /// Whether a resource is a configured primitive outside of clones and bundles, and no connection.
     pub fn is_single(&self, id: ResourceId) -> bool {
         let (resource, top) = (&self[id], &self[self.outermost_of(id)]);
@@ -105,32 +137,34 @@ impl Cluster {
 impl SchedulerState<'_> {
     /// The score of a primitive on a node that it could run on if it were alone.
     pub fn own_score(&self, leaf: ResourceId, node: NodeId) -> Option<Score> {
-        let own = self.own_scores.as_ref().filter(|_| self[node].is_available())?;
-        own.rows.get(leaf.index() * own.nodes + node.index()).copied().filter(|score| !score.is_negative())
+        self.score_if_available(leaf, node).filter(|_| self[node].is_available())
     }
 
-    fn competes(&self, leaf: ResourceId) -> bool {
-        let cluster = &self.cluster;
-        cluster.is_single(leaf)
-            && self[leaf].managed
-            && (cluster.needs(leaf).next().is_some() || cluster.partners(leaf).next().is_some())
+    /// The same for a node that may be offline or in standby.
+    pub fn score_if_available(&self, leaf: ResourceId, node: NodeId) -> Option<Score> {
+        let own = self.own_scores.as_ref()?;
+        own.rows.get(leaf.index() * own.nodes + node.index()).copied().filter(|score| !score.is_negative())
     }
 
     /// Whether other resources may be the reason why a primitive has got no node.
     pub fn is_crowded_out(&self, leaf: ResourceId) -> bool {
-        self.own_scores.is_some()
-            && self[leaf].assigned.is_none()
-            && self.competes(leaf)
-            && self.cluster.nodes.ids().any(|node| self.own_score(leaf, node).is_some())
-    }
-
-    /// Whether they may be the reason why a healthy primitive has lost its node.
-    pub fn is_displaced(&self, leaf: ResourceId) -> bool {
-        self.cluster.healthy_node(leaf).is_some_and(|home| {
-            self[leaf].assigned != Some(home)
-                && self.own_score(leaf, home).is_some()
-                && self.cluster.allowed[leaf].score(home).is_none_or(Score::is_negative)
-                && self.competes(leaf)
-        })
+        let (cluster, resource) = (&self.cluster, &self[leaf]);
+        if self.own_scores.is_none()
+            || resource.assigned.is_some()
+            || resource.removed
+            || !resource.managed
+            || !cluster.competes(leaf)
+        {
+            return false;
+        }
+        let top = cluster.top_of(leaf);
+        let siblings = if cluster[top].is_clone() { cluster.leaves(top) } else { Vec::new() };
+        let taken = siblings
+            .into_iter()
+            .filter(|&other| cluster[other].xml_id == resource.xml_id)
+            .filter_map(|other| cluster[other].assigned);
+        let taken = Vec::from_iter(taken);
+        (cluster.is_single(leaf) || cluster[top].is_clone())
+            && cluster.nodes.ids().any(|node| self.own_score(leaf, node).is_some() && !taken.contains(&node))
     }
 }

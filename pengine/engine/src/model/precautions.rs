@@ -22,8 +22,16 @@ pub struct Precautions {
     pub absent_remotes: BTreeSet<String>,
     /// A failed stop that has expired is repeated, and not forgotten.
     pub repeats_failed_stops: bool,
-    /// The nodes that were chosen for some resources, by their ids.
+    /// The nodes that were chosen for some resources, by their ids in the configuration.
     pub pins: BTreeMap<String, Pin>,
+    /// The replicas that wait for their turn in a planned change, by primitive and node.
+    pub held_replicas: BTreeMap<String, BTreeMap<String, Deferred>>,
+    /// The clones that have more instances than `clone-max` for the moment, with their number.
+    pub instance_counts: BTreeMap<String, u32>,
+    /// The nodes where replicas will start once another one is promoted, by primitive.
+    pub later_starts: Places,
+    /// The nodes that win a tie of promotion scores, by clone.
+    pub next_primaries: Places,
     /// The primitives that are left alone, because a live migration was refused.
     pub unmovable: BTreeSet<String>,
     /// The nodes where a failed probe counts against that node alone.
@@ -36,6 +44,13 @@ pub struct Precautions {
     pub awaited_primaries: Places,
     /// The lost nodes on which a primitive can't be active, so that it doesn't wait for their fencing.
     pub stopped_on_lost: Places,
+}
+
+/// What a replica doesn't do yet, because too few would serve meanwhile.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Deferred {
+    Restart,
+    Departure,
 }
 
 /// Bans a resource from all nodes but some.
@@ -53,8 +68,22 @@ pub enum PinReason {
     Migrating,
     /// It runs there, and need not make way.
     Stays,
-    /// It leaves room for the others there.
+    /// That is the best node with room for it.
     Fits,
+    /// No replica starts or restarts until a healthy one is promoted.
+    PromotionFirst,
+    /// Its replicas are spread over the values of this node attribute.
+    Spread(String),
+    /// Each value of the attribute has as many replicas as it may.
+    SpreadLimit { attribute: String, most: usize },
+    /// Its needs have grown beyond the room on this node.
+    Outgrown(String),
+    /// This resource has a higher priority, and fits nowhere else.
+    Preempted(String),
+    /// It has to stay apart from this resource, which has no other node.
+    Yields(String),
+    /// The scheduler chooses among the nodes. The others are full, or have one of its partners.
+    Limited,
     /// It makes way for this resource.
     MakesRoom(String),
     /// It fits nowhere.
@@ -86,6 +115,12 @@ pub enum BanReason {
     ColdStart,
     /// The file system with its data is not mounted there.
     MissingData,
+    /// The node is cordoned, and doesn't have it yet.
+    Cordon,
+    /// A rebalance gives the role of the primary to another node.
+    Switchover,
+    /// The primary there has to restart, and gives its role to another node first.
+    DueRestart,
 }
 
 /// A primary that stays, and the resource that holds it.
@@ -120,9 +155,19 @@ impl Precautions {
         self.holds.iter().any(|hold| hold.node == node && hold.cloned.contains(resource))
     }
 
-    /// Whether a primitive is held to the target of its live migration.
-    pub fn is_migrating(&self, primitive: &str) -> bool {
-        self.pins.get(primitive).is_some_and(|pin| pin.reason == PinReason::Migrating)
+    /// Whether the node of a resource was chosen, so that its room is counted already.
+    pub fn has_placed(&self, resource: &str) -> bool {
+        self.pins.get(resource).is_some_and(|pin| pin.reason != PinReason::Limited)
+    }
+
+    /// Whether a replica waits for its turn to restart or to leave.
+    pub fn holds_replica(&self, primitive: &str, node: &str) -> bool {
+        self.held_replicas.get(primitive).is_some_and(|nodes| nodes.contains_key(node))
+    }
+
+    /// Whether a replica stays on a node that it has to leave, until enough others serve.
+    pub fn keeps_leaving_replica(&self, primitive: &str, node: &str) -> bool {
+        self.held_replicas.get(primitive).and_then(|nodes| nodes.get(node)) == Some(&Deferred::Departure)
     }
 
     /// The same precautions with these holds, and with the bans of their rivals.
@@ -145,7 +190,8 @@ impl Precautions {
 impl BanReason {
     /// The role that is banned. None means all roles.
     pub fn role(self) -> Option<Role> {
-        matches!(self, Self::FailedPromotion | Self::HeldPrimary | Self::ColdStart).then_some(Role::Promoted)
+        matches!(self, Self::FailedPromotion | Self::HeldPrimary | Self::ColdStart | Self::Switchover | Self::DueRestart)
+            .then_some(Role::Promoted)
     }
 
     /// What lists of scores show in place of a constraint's id.
@@ -160,6 +206,9 @@ impl BanReason {
             Self::RefusedMigration => "pengine:refused-migration",
             Self::ColdStart => "pengine:cold-start",
             Self::MissingData => "pengine:missing-data",
+            Self::Cordon => "pengine:cordon",
+            Self::Switchover => "pengine:rebalance",
+            Self::DueRestart => "pengine:due-restart",
         }
     }
 
@@ -175,6 +224,9 @@ impl BanReason {
             Self::RefusedMigration,
             Self::ColdStart,
             Self::MissingData,
+            Self::Cordon,
+            Self::Switchover,
+            Self::DueRestart,
         ];
         all.into_iter().find(|reason| reason.label() == id).or_else(|| Self::of_old_id(id))
     }

@@ -6,7 +6,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use crate::base::pacemaker_order::merge_sort;
 use crate::cib::Score;
-use crate::model::{AllowedNode, NodeId, NodeTable, ResourceId, SchedulerState, this_with, with_this};
+use crate::model::{AllowedNode, NodeId, NodeTable, ResourceId, Role, SchedulerState, this_with, with_this};
 use crate::place::colocation::effect::has_influence;
 use crate::place::colocation::merge::Merge;
 use crate::place::state::PlacementState;
@@ -61,8 +61,19 @@ pub(super) fn sort_for_assignment(run: &mut PlacementState<'_>, instances: &mut 
 pub(super) fn sort_for_promotion(run: &mut PlacementState<'_>, instances: &mut [ResourceId]) {
     sort_by(run, instances, |run, a, b| {
         let by_priority = run[b].promotion_priority.cmp(&run[a].promotion_priority);
-        by_priority.then_with(|| run.cluster.role_of(b).cmp(&run.cluster.role_of(a)))
+        let by_role = || run.cluster.role_of(b).cmp(&run.cluster.role_of(a));
+        by_priority.then_with(|| by_role_or_choice(run, [a, b], by_role))
     });
+}
+
+/// In a careful decision, the placer may have chosen among the instances that are not promoted (NODE-94).
+fn by_role_or_choice(run: &SchedulerState<'_>, instances: [ResourceId; 2], by_role: impl Fn() -> Ordering) -> Ordering {
+    let Some(chosen) = run.precautions.next_primaries.get(&run[run.cluster.top_of(instances[0])].id) else { return by_role() };
+    let [a, b] = instances.map(|instance| {
+        let is_chosen = run.cluster.single_assigned_node(instance).is_some_and(|node| chosen.contains(&run[node].name));
+        (run.cluster.role_of(instance) == Role::Promoted, is_chosen)
+    });
+    b.cmp(&a).then_with(by_role)
 }
 
 fn sort_by(

@@ -12,7 +12,7 @@ pub fn apply_all(run: &mut SchedulerState<'_>) {
 }
 
 /// Applies a location constraint to a resource and to what it consists of.
-fn apply(run: &mut SchedulerState<'_>, id: LocationId, resource: ResourceId) {
+pub fn apply(run: &mut SchedulerState<'_>, id: LocationId, resource: ResourceId) {
     let nodes = run[id].nodes.clone();
     apply_here(run, id, resource, &nodes);
     match run[resource].kind.clone() {

@@ -95,6 +95,8 @@ impl PrimitiveAssignment {
             pin(run, resource, current, mode);
         } else if stop_all {
             leave_without_node(run, resource, mode);
+        } else if let Some(node) = node_to_outstay(run, resource) {
+            pin(run, resource, Some(node), mode);
         } else {
             let chosen = choose(run, resource, preferred);
             commit(run, resource, chosen, mode);
@@ -105,6 +107,14 @@ impl PrimitiveAssignment {
         }
         run[resource].assigned
     }
+}
+
+/// The node in standby on which a careful decision keeps a replica until enough others serve (NODE-93).
+fn node_to_outstay(run: &SchedulerState<'_>, resource: ResourceId) -> Option<NodeId> {
+    let nodes = run[resource].active_on.iter().copied();
+    nodes
+        .filter(|&node| run[node].standby)
+        .find(|&node| run.precautions.keeps_leaving_replica(&run[resource].xml_id, &run[node].name))
 }
 
 /// Returns the colocations in the order in which they apply: mandatory ones first. Of each kind, those with primaries come first

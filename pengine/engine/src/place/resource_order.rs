@@ -15,9 +15,9 @@ pub(super) fn sort_top(run: &mut PlacementState<'_>) {
     }
     keyed.sort_by(|(a, _), (b, _)| b.cmp(a));
     if !run.precautions.pins.is_empty() {
-        // A resource that migrates has taken its room on the target already.
+        // What has a pin has its room already, so the others get what is left.
         keyed.sort_by_cached_key(|&(_, top)| {
-            !run.cluster.leaves(top).into_iter().any(|leaf| run.precautions.is_migrating(&run[leaf].id))
+            !run.cluster.tree_of(top).into_iter().any(|part| run.precautions.has_placed(&run[part].xml_id))
         });
     }
     let (precedences, tops) = keyed.into_iter().unzip();

@@ -78,7 +78,9 @@ impl Demand {
 /// Bans a primitive from the nodes without enough capacity for it and for all that must run with it. If no node has enough, only
 /// the primitive itself counts, and the node with the greatest capacity is returned (PLACE-90).
 pub(super) fn ban_full_nodes(run: &mut SchedulerState<'_>, resource: ResourceId) -> Option<NodeId> {
-    if run.cluster.options.placement_strategy == PlacementStrategy::Default {
+    // The placer has counted the room of what it has placed, and a live migration that has begun has taken it.
+    let is_placed = || run.cluster.ancestry(resource).any(|part| run.precautions.has_placed(&run[part].xml_id));
+    if run.cluster.options.placement_strategy == PlacementStrategy::Default || !run.precautions.pins.is_empty() && is_placed() {
         return None;
     }
     let table = &run.cluster.allowed[resource];

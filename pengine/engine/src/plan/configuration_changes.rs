@@ -139,7 +139,7 @@ pub fn is_as_configured<'c>(run: &mut SchedulerState<'c>, node: NodeId, id: Reso
 fn check_entries<'c>(run: &mut SchedulerState<'c>, node: NodeId, id: ResourceId, history: ElementRef<'c>) {
     let entries = sorted_entries(history);
     let span = ActiveSpan::of(&entries);
-    if span.is_stopped() {
+    if span.is_stopped() || run.precautions.holds_replica(&run[id].xml_id, &run[node].name) {
         return;
     }
     for (index, entry) in entries.iter().enumerate() {
@@ -206,6 +206,9 @@ fn check_entry(run: &mut SchedulerState<'_>, node: NodeId, id: ResourceId, entry
     let is_outdated = verdict == DigestComparison::Restart || (verdict != DigestComparison::Match && key.interval == 0);
     if is_outdated && !run.history.forced_restart_digest.contains(&entry.element) {
         run.history.changed_parameters.insert(id, entry.element);
+    }
+    if is_outdated && key.interval == 0 {
+        run.history.outdated.insert(id);
     }
     match verdict {
         DigestComparison::Match => return false,

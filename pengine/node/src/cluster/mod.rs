@@ -155,6 +155,7 @@ fn details_of(settings: &Settings) -> NodeDetails {
         disk_error: None,
         sbd_times: if let SbdDisks::Watched(times) = settings.sbd_disks { times } else { None },
         lacks_sbd: settings.sbd_disks == SbdDisks::None,
+        has_placer: true,
     }
 }
 

@@ -18,6 +18,7 @@ const ELEMENTS: [&str; 8] =
 /// The values of the settings whose tables have none, or none that make sense.
 const VALUES: &[(&str, &[&str])] = &[
     ("action", &["start"]),
+    ("admission", &["fits"]),
     ("failure-threshold", &["2"]),
     ("fencing-max-attempts", &["1"]),
     ("fencing-reaction", &["panic"]),
@@ -30,6 +31,7 @@ const VALUES: &[(&str, &[&str])] = &[
     ("resource-discovery", &["never", "exclusive"]),
     ("role", &["Promoted", "Unpromoted"]),
     ("rsc-role", &["Promoted", "Unpromoted"]),
+    ("spread-over", &["#kind"]),
     ("start-delay", &["3s"]),
     ("symmetrical", &["false"]),
     ("timeout", &["90s"]),

@@ -28,7 +28,7 @@ use document::Document;
 pub(super) use log::lines;
 use new_resource::NewResource;
 pub(crate) use short_forms::PropertyArgs;
-pub(super) use short_forms::{MaintenanceArgs, ValueArgs};
+pub(super) use short_forms::{MaintenanceArgs, ScaleArgs, ValueArgs};
 
 /// What messages call a command that was typed.
 const COMMAND: &str = "the command";

@@ -70,6 +70,42 @@ impl MaintenanceArgs {
     }
 }
 
+#[derive(Debug, Args)]
+pub(in super::super) struct ScaleArgs {
+    /// The id of a clone, or of the resource in it
+    resource: String,
+    /// How many replicas it should have
+    replicas: u32,
+    #[command(flatten)]
+    edit: EditArgs,
+}
+
+impl ScaleArgs {
+    pub(in super::super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
+        let (present, _) = daemon.configuration()?;
+        let mut all = present.section("resources").into_iter().flat_map(pengine::cib::ElementRef::descendants);
+        let Some(resource) = all.find(|element| element.id() == Some(&self.resource)) else {
+            return Err(CommandError::new(
+                pengine_control::exit_status::NO_SUCH,
+                format_args!("there is no resource '{}'", self.resource),
+            ));
+        };
+        let Some(clone) = std::iter::successors(Some(resource), |part| part.parent())
+            .find(|part| matches!(part.name(), "clone" | "master"))
+            .and_then(|clone| clone.id())
+        else {
+            let reason = format_args!(
+                "{0} has no replicas. To give it some, run 'pengine configure clone {0}-clone {0}' first",
+                self.resource
+            );
+            return Err(CommandError::new(status::USAGE, reason));
+        };
+        change(&Document::Cluster(daemon), &self.edit, std::slice::from_ref(&self.resource), |cib| {
+            set_value(cib, &format!("{clone}.meta.clone-max"), Some(&self.replicas.to_string()))
+        })
+    }
+}
+
 impl PropertyArgs {
     pub(in super::super) fn run(&self, daemon: &Daemon) -> Result<(), CommandError> {
         let document = Document::Cluster(daemon);

@@ -29,6 +29,7 @@ pub fn is_own_record(name: &str) -> bool {
         FAILED_START,
         LossRecord::ATTRIBUTE,
         LOOP_REPAIRED,
+        pengine::careful::ASSIGNED,
     ];
     records.into_iter().any(|record| begins_like(name, record))
 }

@@ -1,6 +1,7 @@
 //! Changes of the configuration. They are made one after the other. Each is saved as a draft, and takes effect when that has
 //! succeeded.
 
+mod admission;
 pub(super) mod guard;
 mod held_changes;
 mod monitor_settings;
@@ -307,6 +308,7 @@ impl Configurator {
                 if pending.terms.checks != guard::Checks::Nothing {
                     check_removed_remotes(context, &draft.cib, matches!(pending.stage, Stage::Requested))?;
                 }
+                admission::check_admission(context, &pending, &draft.cib)?;
                 check_stoppable(context, &pending, &draft.cib).map(|()| draft)
             };
             match draft_with(context, &pending.change, &pending.merged).and_then(check) {

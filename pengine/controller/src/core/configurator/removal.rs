@@ -99,7 +99,9 @@ impl Configurator {
     ) -> Option<(PendingChange, Draft)> {
         let primitives =
             if matches!(requested.stage, Stage::Requested) { running_and_removed(context, &draft.cib) } else { Ids::new() };
-        let Some(mut stopping) = draft_that_stops(context, &primitives) else { return Some((requested, draft)) };
+        let Some(mut stopping) = draft_that_stops(context, &with_waiting(context, &primitives, &draft.cib)) else {
+            return Some((requested, draft));
+        };
         debug_assert!(self.current.is_none(), "the stops are drafted from the newest configuration");
         let is_new = context.document.differs(&stopping);
         let (insists, until_ms) = match requested.terms.on_stuck_removal {
@@ -326,6 +328,19 @@ pub(in crate::core) fn running_and_removed(context: &Context, changed: &Cib) -> 
     let running =
         active.iter().filter(|primitive| stops_before_removal(&primitive.agent)).map(|primitive| base_name(&primitive.name));
     running.chain(starting(context)).filter(|id| removed.contains(id)).map(str::to_owned).collect()
+}
+
+/// The running primitives of a removal, with those that are down. One that waits for room would otherwise start in theirs, and then
+/// be removed while it runs.
+fn with_waiting(context: &Context, running: &Ids, changed: &Cib) -> Ids {
+    if running.is_empty() {
+        return Ids::new();
+    }
+    let mut waiting = missing_primitives(context, changed);
+    for instance in context.present_instances_of(&waiting.clone()) {
+        waiting.remove(base_name(&instance.name));
+    }
+    waiting.into_iter().map(str::to_owned).chain(running.iter().cloned()).collect()
 }
 
 /// The present document with some primitives told to stop. None if there are none.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::careful::{Plan, PlanStep, Policy, Verb, decide};
+use pengine::careful::{AssignmentChange, Plan, PlanStep, Policy, Verb, decide};
 use pengine::cib::unheeded_options;
 use pengine::report::document::{NodeAction, PlannedAction};
 use pengine::{Cib, Schedule, Severity};
@@ -15,9 +15,11 @@ use super::independence::{BusyResource, independent_part, without_uncounted_room
 use super::last_primaries::{Primaries, mark_cold_starts, note_primaries};
 use super::migrations::{end_rebalance, give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
 use super::notifications::note_owed_notifications;
+use super::runner::TransitionRunner;
 use super::shutdown::allow_shutdowns;
 use super::unfencing_cycles::without_unfencing_cycles;
 use super::{Executor, removed_order};
+use crate::core::attributes::set_transient_attribute;
 use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
 use crate::core::journal::keep_input;
@@ -47,6 +49,8 @@ struct Decision {
     has_unmanaged_resources: bool,
     /// Another decision has to follow its transition.
     is_provisional: bool,
+    is_rebalancing: bool,
+    assignments: Vec<AssignmentChange>,
     database_primaries: Primaries,
     warnings: Vec<String>,
     /// Why nodes must be fenced, by name.
@@ -68,6 +72,8 @@ impl Decision {
             has_removed_resources: schedule.has_removed_resources(),
             has_unmanaged_resources: schedule.has_unmanaged_resources(),
             is_provisional: schedule.is_provisional(),
+            is_rebalancing: schedule.is_rebalancing(),
+            assignments: schedule.assignment_changes(),
             database_primaries: schedule.database_primaries(),
             warnings: diagnostics.map(ToString::to_string).collect(),
             fence_reasons: fence_reasons.collect(),
@@ -103,7 +109,7 @@ impl Executor {
         publish_warnings(context, decision.warnings);
         self.plan_next_check(context, decision.next_check.into_iter().chain(next_retry).min());
         cancel_unwanted_delayed(context, &whole);
-        end_rebalance(context, &whole);
+        end_rebalance(context, &whole, decision.is_rebalancing);
         let targets = whole.steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
         allow_shutdowns(context, &self.transitions, &whole);
@@ -126,20 +132,25 @@ impl Executor {
             if context.journal.is_waiting() {
                 keep_input(context, NO_TRANSITION, changed.as_ref(), has_only_probes);
             }
-            return;
+            return store_assignments(context, decision.assignments);
+        }
+        // A primary that hands its role over may still have to get new parameters (NODE-96).
+        if decision.is_provisional && plan.steps.iter().any(|step| step.verb == Verb::Demote) {
+            self.compared_configuration = None;
         }
         if has_only_probes {
             self.timer.request(context.now, 0, "the probes that had to run first have finished");
         }
-        if decision.is_provisional {
-            self.timer.request(context.now, 0, "the actions that had to come first have ended");
-        }
         let number = self.transitions.count() + 1;
         keep_input(context, number, changed.as_ref(), has_only_probes);
+        store_assignments(context, decision.assignments);
         note_owed_notifications(context, number, &plan);
         context.publish(Happening::Planned { number, actions: plan.steps.len(), cause });
         let (orderings, limits) = ([plan.orderings(context.document.cib()), stop_order].concat(), limits(context, &plan));
         self.transitions.start(plan, orderings, limits);
+        if decision.is_provisional && self.transitions.current().is_some_and(|runner| makes_progress(context, fencer, runner)) {
+            self.timer.request(context.now, 0, "the actions that had to come first have ended");
+        }
     }
 
     /// The decision, and the document that it was made from if that has placeholders for unsupported resources.
@@ -171,7 +182,8 @@ impl Executor {
         let Some(postponement) = self.backoff.postpone_repeated(plan, can_begin, now.monotonic_ms, longest_ms) else {
             return false;
         };
-        if postponement.is_new {
+        // A shutdown that is asked for again names no resource.
+        if postponement.is_new && !self.backoff.repeated().is_empty() {
             let text = format!(
                 "the same actions for {} keep being repeated with no lasting effect; the next attempt is in {} s",
                 self.backoff.repeated().join(", "),
@@ -190,6 +202,20 @@ impl Executor {
         if let Some(at) = asked_for.into_iter().chain(latest).chain(clock_change).min() {
             self.timer.check_at(context.now, at);
         }
+    }
+}
+
+/// Otherwise the transition ends at once, and the next decision would be the same. The retry of a fencing brings its own decision.
+fn makes_progress(context: &Context, fencer: &Fencer, runner: &TransitionRunner) -> bool {
+    let mut targets = runner.plan().steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
+    runner.can_act() && !targets.any(|target| fencer.is_delayed(target, context.now))
+}
+
+/// This comes after the input is kept, so that a replay finds what the decision has found. It comes before the first command, so that
+/// no later coordinator sees a start without its assignment.
+fn store_assignments(context: &mut Context, changes: Vec<AssignmentChange>) {
+    for AssignmentChange { node, name, value } in changes {
+        set_transient_attribute(context, &node, &name, value.as_deref());
     }
 }
 

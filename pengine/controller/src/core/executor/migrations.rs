@@ -123,9 +123,9 @@ pub(super) fn probe_after_lost_migrations(context: &mut Context) {
     }
 }
 
-/// Forgets the moves of a rebalance when nothing migrates any more. One that has become impossible must not happen much later (NODE-72).
-pub(super) fn end_rebalance(context: &mut Context, plan: &Plan) {
-    if plan.steps_of(Verb::Migrate).next().is_none() {
+/// Forgets the moves of a rebalance when none of them is under way any more. One that has become impossible must not happen much later (NODE-72).
+pub(super) fn end_rebalance(context: &mut Context, plan: &Plan, is_rebalancing: bool) {
+    if plan.steps.is_empty() || !is_rebalancing && plan.steps_of(Verb::Migrate).next().is_none() {
         let holders =
             context.members.online().members.iter().filter(|member| newest_attribute(context, &member.name, REBALANCE).is_some());
         for node in Vec::from_iter(holders.map(|member| member.name.clone())) {

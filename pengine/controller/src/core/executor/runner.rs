@@ -156,6 +156,23 @@ impl TransitionRunner {
         self.ready.clear();
     }
 
+    /// Whether a transition that has not started would do more than pass milestones. Its actions may all wait for one that it doesn't have.
+    #[must_use]
+    pub fn can_act(&self) -> bool {
+        let mut missing = self.missing.clone();
+        let mut open = Vec::from_iter((0..missing.len()).filter(|&at| missing[at] == 0));
+        while let Some(step) = open.pop().and_then(|at| self.step(at)) {
+            if !matches!(step.work, StepWork::Milestone) {
+                return true;
+            }
+            for &waiting in self.dependents.get(&step.id).into_iter().flatten() {
+                missing[waiting] -= 1;
+                open.extend((missing[waiting] == 0).then_some(waiting));
+            }
+        }
+        false
+    }
+
     /// Whether no action runs, and none can start.
     #[must_use]
     pub fn is_over(&self) -> bool {
@@ -319,6 +336,12 @@ mod tests {
 
     fn all_that_can_begin(runner: &mut TransitionRunner) -> Vec<usize> {
         std::iter::from_fn(|| runner.start_next(&Load::default())).collect()
+    }
+
+    #[test]
+    fn a_transition_whose_actions_wait_for_a_missing_one_can_not_act() {
+        assert!(!runner(&[("a", &[9]), ("b", &[1])], NONE).can_act());
+        assert!(runner(&[("a", &[9]), ("b", &[])], NONE).can_act());
     }
 
     /// NODE-27: an action begins when its inputs have succeeded, beside those that it doesn't depend on.

@@ -72,6 +72,7 @@ impl Faults {
                 None => Injections { node_fail: vec![node.clone()], ..Injections::default() },
             },
             Scenario::PairFailure { nodes } => Injections { node_fail: nodes.to_vec(), ..Injections::default() },
+            Scenario::DomainFailure { nodes, .. } => Injections { node_fail: nodes.clone(), ..Injections::default() },
             Scenario::QuorumLoss => Injections { quorum: Some("false".to_owned()), ..Injections::default() },
             Scenario::Standby { node } => return set_standby(cib, node).map(|()| Vec::new()).map_err(SimulateError::from),
             Scenario::ResourceFailure { resource, node, .. } => {

@@ -2,6 +2,7 @@
 //!
 //! An [`Audit`] first brings the cluster to a stable state. Its scenarios are independent, so the caller may run them in parallel.
 
+mod admission;
 mod agents;
 mod caveats;
 pub(crate) mod course;
@@ -29,6 +30,7 @@ mod verdict;
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
+pub use admission::{ADMISSION, Admission, Shortage};
 pub use caveats::Caveat;
 use environment::{Environment, cluster_nodes};
 use failed_stops::{Aftermath, FailedStops};

@@ -1,5 +1,7 @@
 //! The scenarios that an audit tries.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use rustc_hash::FxHashSet;
 
 use crate::model::{Cluster, NodeId, ResourceId};
@@ -51,6 +53,15 @@ pub enum Scenario {
         /// The nodes.
         nodes: [String; 2],
     },
+    /// All cluster nodes of a zone, a rack or another domain fail at once.
+    DomainFailure {
+        /// The node attribute that names the domains.
+        attribute: String,
+        /// Its value in this domain.
+        value: String,
+        /// The nodes.
+        nodes: Vec<String>,
+    },
 }
 
 /// All scenarios for a cluster, in a fixed order.
@@ -60,6 +71,9 @@ pub(super) fn all(cluster: &Cluster, depth: usize) -> Vec<Scenario> {
     let name = |node: NodeId| cluster[node].name.clone();
     let remote = cluster.node_order.iter().filter(|&&node| cluster.is_remote(node) && cluster[node].is_online_clean());
     let mut scenarios: Vec<Scenario> = up.iter().chain(remote).map(|&node| Scenario::NodeFailure { node: name(node) }).collect();
+    let mut attributes = BTreeSet::from_iter(cluster.top.iter().filter_map(|&top| cluster.replica_rules(top).spread_over));
+    attributes.extend(cluster.options.text(super::ADMISSION).strip_prefix("domain:"));
+    scenarios.extend(attributes.into_iter().flat_map(|attribute| of_domains(cluster, attribute)));
     let in_use = up.iter().filter(|&&node| !cluster[node].standby);
     scenarios.extend(in_use.map(|&node| Scenario::Standby { node: name(node) }));
     let words = |leaf: ResourceId, node| (cluster[leaf].id.clone(), service_of(cluster, leaf).to_owned(), name(node));
@@ -86,6 +100,22 @@ pub(super) fn all(cluster: &Cluster, depth: usize) -> Vec<Scenario> {
     scenarios
 }
 
+/// The failure of each domain of the online cluster nodes.
+pub(super) fn of_domains(cluster: &Cluster, attribute: &str) -> Vec<Scenario> {
+    let mut domains: BTreeMap<String, Vec<NodeId>> = BTreeMap::new();
+    for &node in cluster.node_order.iter().filter(|&&node| cluster[node].is_online_clean() && !cluster[node].is_remote_kind()) {
+        if let Some(domain) = cluster.domain_of(node, attribute) {
+            domains.entry(domain).or_default().push(node);
+        }
+    }
+    let failure = |nodes: Vec<NodeId>| Scenario::DomainFailure {
+        attribute: attribute.to_owned(),
+        value: nodes.first().and_then(|&node| cluster[node].attribute(attribute)).unwrap_or_default().to_owned(),
+        nodes: nodes.into_iter().map(|node| cluster[node].name.clone()).collect(),
+    };
+    domains.into_values().map(failure).collect()
+}
+
 /// The managed primitives that run, each with the nodes where it does.
 pub(super) fn managed_places(cluster: &Cluster) -> impl Iterator<Item = (ResourceId, NodeId)> {
     let managed = leaves(cluster).filter(|&leaf| cluster[leaf].managed);
@@ -102,7 +132,7 @@ impl Scenario {
     /// Whether something happens to nodes or to the whole partition, not to a single service.
     #[must_use]
     pub fn concerns_nodes(&self) -> bool {
-        matches!(self, Self::NodeFailure { .. } | Self::PairFailure { .. } | Self::Standby { .. } | Self::QuorumLoss)
+        self.service().is_none()
     }
 
     /// The service that fails, if the scenario is about one.
@@ -111,7 +141,11 @@ impl Scenario {
             Self::ResourceFailure { service, .. } | Self::StopFailure { service, .. } | Self::StartFailure { service } => {
                 Some(service)
             }
-            Self::NodeFailure { .. } | Self::PairFailure { .. } | Self::Standby { .. } | Self::QuorumLoss => None,
+            Self::NodeFailure { .. }
+            | Self::PairFailure { .. }
+            | Self::DomainFailure { .. }
+            | Self::Standby { .. }
+            | Self::QuorumLoss => None,
         }
     }
 
@@ -123,10 +157,16 @@ impl Scenario {
         }
     }
 
-    /// Whether it affects one node or resource only, so that the services should survive it. They needn't survive agents that fail
+    /// Whether it affects one node, domain or resource only, so that the services should survive it. They needn't survive agents that fail
     /// to start or stop them.
     pub(super) fn is_single(&self) -> bool {
-        matches!(self, Scenario::NodeFailure { .. } | Scenario::Standby { .. } | Scenario::ResourceFailure { .. })
+        matches!(
+            self,
+            Scenario::NodeFailure { .. }
+                | Scenario::DomainFailure { .. }
+                | Scenario::Standby { .. }
+                | Scenario::ResourceFailure { .. }
+        )
     }
 
     /// Whether it affects the services on a node.
@@ -138,6 +178,7 @@ impl Scenario {
             | Scenario::StopFailure { node: at, .. } => at == node,
             Scenario::StartFailure { .. } => false,
             Scenario::PairFailure { nodes } => nodes.iter().any(|at| at == node),
+            Scenario::DomainFailure { nodes, .. } => nodes.iter().any(|at| at == node),
             Scenario::QuorumLoss => true,
         }
     }

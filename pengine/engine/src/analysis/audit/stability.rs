@@ -9,7 +9,7 @@ use super::environment::Environment;
 use super::pending;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
-use crate::analysis::careful::Policy;
+use crate::analysis::careful::{AssignmentChange, Policy};
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute_in_waves};
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
@@ -115,6 +115,7 @@ struct Round {
     /// The attributes that nodes get when they are unfenced, as node, name and value (HIST-91).
     unfencing: Vec<(NodeId, &'static str, String)>,
     swapping: BTreeSet<ResourceId>,
+    assignments: Vec<AssignmentChange>,
 }
 
 /// Sees what happens in each transition, and may keep actions from ending.
@@ -150,7 +151,9 @@ impl Round {
         }
         // An excerpt can't tell: without its surroundings, it may lack a fence device.
         scope.require_all()?;
-        Ok(Self::of(planned.under(Policy::Careful), services, is_own))
+        let careful = planned.under(Policy::Careful);
+        let assignments = careful.assignment_changes();
+        Ok(Self { assignments, ..Self::of(careful, services, is_own) })
     }
 
     fn of(planned: Schedule<'_>, services: Services, is_own: bool) -> Self {
@@ -172,7 +175,16 @@ impl Round {
         }
         let cluster = planned.run.cluster;
         let actions = transition.actions().iter().filter_map(|action| progress_key(&cluster, action)).collect();
-        Self { cluster, services, transition, actions, left_out, unfencing, swapping: planned.selection.swapping }
+        Self {
+            cluster,
+            services,
+            transition,
+            actions,
+            left_out,
+            unfencing,
+            swapping: planned.selection.swapping,
+            assignments: Vec::new(),
+        }
     }
 }
 
@@ -212,8 +224,9 @@ pub(super) fn run_observed<S: Scope>(
     while done.len() <= MAX_ROUNDS + interruptions.min(MAX_INTERRUPTIONS) {
         stable.rounds = done.len();
         environment.count_votes(cib);
-        let Round { cluster, services, transition, actions, left_out, unfencing, swapping } =
+        let Round { cluster, services, transition, actions, left_out, unfencing, swapping, assignments } =
             Round::plan(cib, settings, scope, environment.is_own)?;
+        record_assignments(cib, &assignments);
         observer.state(&cluster);
         let targets = transition.actions().iter().filter_map(ExecutableAction::fence_target);
         let unfenceable: Vec<NodeId> = targets.filter(|&node| !environment.can_fence(&cluster, node)).collect();
@@ -262,6 +275,23 @@ pub(super) fn run_observed<S: Scope>(
         }
     }
     Ok((stable, Round::plan(cib, settings, scope, environment.is_own)?.services))
+}
+
+/// Stores the placer's choices, as a controller does.
+fn record_assignments(cib: &mut Cib, changes: &[AssignmentChange]) {
+    if changes.is_empty() {
+        return;
+    }
+    let mut section = StatusSection::new(cib, false);
+    for AssignmentChange { node, name, value } in changes {
+        // Only online nodes have assignments, and each of them has a state.
+        let Ok(state) = section.node_state(node, None) else { continue };
+        match value {
+            Some(value) => section.put_transient_attribute(state, name, value),
+            None => section.remove_transient_attributes(state, |known| known == name),
+        }
+    }
+    section.finish();
 }
 
 /// Notes which nodes were unfenced, as a controller does. Otherwise each plan would unfence them again.

@@ -11,7 +11,7 @@ use super::stability::StableState;
 use super::{Assumption, Audit, AuditRemedy, AuditReport, Caveat, End, Premises, Scenario};
 use crate::analysis::blocked::Blocker;
 use crate::analysis::careful::AvoidableLoss;
-use crate::analysis::explain::{Chain, Effect, Fact, NodeEvent, Subject, chains};
+use crate::analysis::explain::{Chain, Effect, Fact, NodeEvent, Subject, Tool, chains};
 use crate::analysis::fencing::callers;
 use crate::cib::edit::MoveKind;
 use crate::cib::{Cib, NoQuorumPolicy};
@@ -60,6 +60,24 @@ pub struct Verdict {
     /// The first loop that the cluster gets into.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub(crate) first_loop: Option<Loop>,
+    /// Its text may name the options of `pengine audit`.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub(crate) names_options: bool,
+}
+
+impl Verdict {
+    /// The same verdict for a program that has no command line. Its text names no commands and no options.
+    #[must_use]
+    pub fn without_commands(mut self) -> Self {
+        self.names_options = false;
+        for remedy in &mut self.remedies {
+            remedy.tool = Tool::Library;
+        }
+        if let Some(found) = &mut self.first_loop {
+            found.tool = Tool::Library;
+        }
+        self
+    }
 }
 
 /// A scenario in which services go on running that the cluster wants to stop.
@@ -179,6 +197,7 @@ impl Audit {
             anything_runs,
             stuck_plans: self.stuck_plans(&report),
             first_loop: self.first_loop(&report),
+            names_options: true,
             report,
             unpromoted,
             idle_causes,

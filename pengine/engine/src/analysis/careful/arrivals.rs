@@ -1,7 +1,8 @@
 //! Lets a start or a live migration wait until its node has room, and until its partners have left that node (NODE-68).
 //!
 //! The scheduler lets it wait for all stops on the node, needed or not, and for none if that would close a loop (GRAPH-31). Here the
-//! transition is played once, and each arrival gets the departures that it has needed as its inputs.
+//! transition is played once, and each arrival gets the departures that it has needed as its inputs. It also waits for the probes that
+//! may find its room taken.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -54,9 +55,7 @@ impl<'c> Host<'c> {
 
     /// The host after an arrival, and the stops that this waits for. None if the departures so far are not enough.
     fn admitting(&self, cluster: &'c Cluster, Arrival { leaf, node, .. }: Arrival) -> Option<(Self, Vec<ActionId>)> {
-        let stop_of = |partner| self.gone.iter().find(|&&(gone, _)| gone == partner).map(|&(_, stop)| stop);
-        let partners = cluster.partners(leaf).filter(|partner| self.leaving.contains(partner));
-        let (mut stops, mut host) = (partners.map(stop_of).collect::<Option<Vec<_>>>()?, self.clone());
+        let mut host = self.clone();
         host.add(cluster, node, leaf, -1);
         while host.is_short_for(cluster, leaf) {
             host.add(cluster, node, self.gone.get(host.awaited)?.0, 1);
@@ -64,7 +63,7 @@ impl<'c> Host<'c> {
         }
         let has_needs = |leaf| cluster.needs(leaf).next().is_some();
         let awaited = self.gone.iter().take(host.awaited).filter(|&&(gone, _)| has_needs(leaf) && has_needs(gone));
-        stops.extend(awaited.map(|&(_, stop)| stop));
+        let stops = awaited.map(|&(_, stop)| stop).collect();
         Some((host, stops))
     }
 }
@@ -73,8 +72,11 @@ impl Schedule<'_> {
     /// Gives each arrival its inputs.
     pub(super) fn order_arrivals(&mut self) {
         let Sequence { inputs, swapping } = self.sequence();
-        for (action, stops) in inputs {
-            self.selection.replace_inputs(action, |first| is_load_stopped(&self.run[first]), &stops);
+        for (&action, stops) in &inputs {
+            self.selection.replace_inputs(action, |first| is_load_stopped(&self.run[first]), stops);
+        }
+        for (action, earlier) in self.waits_for_certainty(&inputs) {
+            self.selection.replace_inputs(action, |_| false, &earlier);
         }
         self.selection.swapping = swapping;
     }
@@ -102,7 +104,9 @@ impl Schedule<'_> {
         let (cluster, mut hosts) = (&self.run.cluster, BTreeMap::<NodeId, Host<'_>>::new());
         for (leaf, resource) in cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && resource.managed) {
             for &node in resource.active_on.iter().chain(&resource.dangling_sources) {
-                if resource.assigned != Some(node) && cluster[node].is_available() {
+                // No arrival comes to a node in standby, but one may come to its domain.
+                let counts = || cluster[node].is_available() || cluster[node].is_online_clean() && cluster.competes(leaf);
+                if resource.assigned != Some(node) && counts() {
                     let host = hosts.entry(node).or_default();
                     if host.leaving.insert(leaf) {
                         host.add(cluster, node, leaf, -1);
@@ -127,6 +131,9 @@ impl Schedule<'_> {
         let (mut all, mut found) = (Vec::from_iter(self.selection.chosen.iter().filter_map(arrival)), BTreeMap::new());
         all.sort_by_key(is_restart);
         for arrival in all {
+            if !leaving_partners(cluster, hosts, arrival).is_empty() {
+                hosts.entry(arrival.node).or_default();
+            }
             // A restart keeps its room, unless its needs have grown beyond that.
             if let Some(host) =
                 hosts.get_mut(&arrival.node).filter(|host| !is_restart(&arrival) || host.is_short_for(cluster, arrival.leaf))
@@ -169,9 +176,14 @@ impl Schedule<'_> {
                 if !starts_first && arrival.source.is_none() && !admitted.is_empty() {
                     break;
                 }
-                if let Some((host, stops)) = hosts.get(&arrival.node).and_then(|host| host.admitting(cluster, arrival)) {
+                let stop_of =
+                    |(partner, node)| hosts.get(&node)?.gone.iter().find(|&&(gone, _)| gone == partner).map(|&(_, stop)| stop);
+                let of_partners: Option<Vec<ActionId>> =
+                    leaving_partners(cluster, &hosts, arrival).into_iter().map(stop_of).collect();
+                let admission = of_partners.zip(hosts.get(&arrival.node).and_then(|host| host.admitting(cluster, arrival)));
+                if let Some((of_partners, (host, stops))) = admission {
                     hosts.insert(arrival.node, host);
-                    admitted.push((arrival.action, stops));
+                    admitted.push((arrival.action, [of_partners, stops].concat()));
                 }
             }
             if admitted.is_empty() {
@@ -190,6 +202,20 @@ impl Schedule<'_> {
     fn awaits_all_stops(&self, action: ActionId) -> bool {
         self.selection.triggers(action).any(|first| is_load_stopped(&self.run[first]))
     }
+}
+
+/// The partners that leave the domain which an arrival comes to, each with its node.
+fn leaving_partners(cluster: &Cluster, hosts: &BTreeMap<NodeId, Host<'_>>, arrival: Arrival) -> Vec<(ResourceId, NodeId)> {
+    let mut found = Vec::new();
+    for (partner, attribute) in cluster.domain_partners(arrival.leaf) {
+        for &node in cluster[partner].active_on.iter().chain(&cluster[partner].dangling_sources) {
+            let leaves = hosts.get(&node).is_some_and(|host| host.leaving.contains(&partner));
+            if leaves && cluster.domain_of(node, attribute) == cluster.domain_of(arrival.node, attribute) {
+                found.push((partner, node));
+            }
+        }
+    }
+    found
 }
 
 /// The migrations that lead from node to node in circles.

@@ -5,6 +5,8 @@
 
 mod arrivals;
 mod blocked_instances;
+mod certainty;
+mod cordon;
 mod data_first;
 mod default_timeouts;
 mod failed_probes;
@@ -27,18 +29,19 @@ mod step;
 mod surplus_primaries;
 mod unfenced_nodes;
 
+pub use cordon::CORDON;
 pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed_promotion};
 pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
-pub use placement::Relocation;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
-pub use placement::repair::{AvoidableLoss, MAKE_ROOM};
+pub use placement::{AssignmentChange, AvoidableLoss, MAKE_ROOM, PREEMPTION, Relocation};
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
+pub use crate::model::{ASSIGNED, MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
 use crate::model::{BanReason, Cluster, PinReason, Precautions, Settings};
 use crate::schedule::{Planner, Schedule, Snapshot, schedule, schedule_stored};
 
@@ -135,11 +138,11 @@ impl<'c> Schedule<'c> {
             Self::with_awaited_primaries,
             Self::with_kept_primaries,
             Self::with_refusals,
+            Self::with_cordons,
             Self::with_completed_migrations,
             Self::with_data_first,
-            Self::repaired,
-            Self::with_detours,
-            Self::rebalanced,
+            Self::placed,
+            Self::with_switchovers,
             Self::with_held_stops,
         ];
         precautions.into_iter().fold(None, |revised, precaution| precaution(revised.as_ref().unwrap_or(self)).or(revised))
@@ -165,19 +168,15 @@ impl<'c> Schedule<'c> {
         (precautions != self.run.precautions).then(|| self.again_with(precautions))
     }
 
-    /// Whether a precaution has chosen the node of any resource.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_repaired(&self) -> bool {
-        !self.run.precautions.pins.is_empty()
-    }
-
     /// Whether it only takes a step on the way, so that another decision has to follow its transition.
     #[doc(hidden)]
     #[must_use]
     pub fn is_provisional(&self) -> bool {
         let mut reasons = self.run.precautions.pins.values().map(|pin| &pin.reason);
-        reasons.any(|reason| matches!(reason, PinReason::Migrating | PinReason::Detour(_) | PinReason::Rebalance))
+        reasons.any(|reason| {
+            matches!(reason, PinReason::Migrating | PinReason::Detour(_) | PinReason::Rebalance | PinReason::PromotionFirst)
+        }) || self.is_rebalancing()
+            || self.may_help_waiting_instances()
             || self.run.history.strays.iter().any(|stray| stray.stop.is_some_and(|stop| self.is_in_transition(stop)))
             || self.run.precautions.bans.contains_key(&BanReason::MissingData)
     }
@@ -198,8 +197,8 @@ impl<'c> Schedule<'c> {
             || unfenced_nodes::has_any(cluster)
             || self.may_start_without_data()
             || migrations::is_any_diverted(cluster)
-            || placement::rebalance::requests(cluster).next().is_some()
-            || self.may_need_repair()
+            || cordon::is_broken(cluster)
+            || self.needs_placer()
     }
 
     /// The decision without the demotions of primaries that should stay. None if there are none.

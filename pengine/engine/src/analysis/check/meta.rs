@@ -12,7 +12,7 @@ use crate::base::spelling::{has_typographic_quotes, nearest, suggestion};
 use crate::cib::{ON_FAIL, parse_bool};
 
 /// The node attributes that switch something on.
-const NODE_SWITCHES: [&str; 2] = ["standby", "maintenance"];
+const NODE_SWITCHES: [&str; 3] = ["standby", "maintenance", "cordon"];
 
 /// Whether a setting of an operation also counts among its parameters. The crm language puts our own ones there, and the upgrade of an
 /// old schema moves the others to their place.
@@ -21,7 +21,10 @@ fn is_read_from_parameters(name: &str, is_upgraded: bool) -> bool {
 }
 
 /// The meta-attributes that a clone doesn't take from what is in it.
-const READ_ON_CLONE: [&str; 9] = [
+const READ_ON_CLONE: [&str; 12] = [
+    "spread-over",
+    "spread-max",
+    "min-available",
     "clone-max",
     "clone-node-max",
     "clone-min",
@@ -116,7 +119,14 @@ fn check_meta<'d>(
         let message = format!("{name} has no effect here, because the cluster reads it only from the clone itself");
         collector.warn(Code::MisplacedSetting, pair, "name", message);
     }
-    if let Some(score) = shortened_score(name, value) {
+    if let Some(message) = idle_replica_rule(collector, pair, name, value) {
+        collector.typo(Code::MisplacedSetting, pair, "name", message);
+    }
+    let least = [("spread-max", 1), ("min-available", 0)].into_iter().find_map(|(known, least)| (name == known).then_some(least));
+    if let Some(least) = least.filter(|&least| !value.parse::<u32>().is_ok_and(|count| count >= least)) {
+        let message = format!("'{value}' is not a valid value for {name}; write a number of replicas, at least {least}");
+        collector.typo(Code::InvalidValue, pair, "value", message);
+    } else if let Some(score) = shortened_score(name, value) {
         collector.typo(Code::InvalidValue, pair, "value", format!("{name}={value} is treated as {score}; write a whole number"));
     } else if known.accepts.is_some_and(|accepts| !accepts(value)) && !value.eq_ignore_ascii_case("#default") {
         collector.note(
@@ -126,6 +136,35 @@ fn check_meta<'d>(
             format!("'{value}' is not a valid value for the meta-attribute {name}"),
         );
     }
+}
+
+/// Why a setting for the replicas of a clone would silently do nothing.
+fn idle_replica_rule(collector: &FindingCollector<'_>, pair: Node<'_, '_>, name: &str, value: &str) -> Option<String> {
+    if !matches!(name, "spread-over" | "spread-max" | "min-available") {
+        return None;
+    }
+    let pairs = || collector.named("nvpair");
+    let owner = pair.ancestors().find(|at| is_collective(*at));
+    let of_owner = |wanted: &str| {
+        let is_own = |other: &Node<'_, '_>| other.ancestors().find(|at| is_collective(*at)).is_none_or(|at| Some(at) == owner);
+        pairs().filter(|other| other.attribute("name") == Some(wanted)).find(is_own).and_then(|other| other.attribute("value"))
+    };
+    let is_unique = of_owner("globally-unique").is_some_and(crate::cib::is_true);
+    if owner.is_some_and(|owner| owner.has_tag_name("bundle") || is_unique) {
+        return Some(format!("{name} has no effect on a bundle or on a globally unique clone"));
+    }
+    if name == "spread-max" && of_owner("spread-over").is_none() {
+        return Some("spread-max has no effect without spread-over, which names the node attribute".to_owned());
+    }
+    let is_unknown = name == "spread-over" && is_unknown_attribute(collector, value);
+    is_unknown.then(|| format!("no node has the attribute '{value}', so the replicas would not be spread"))
+}
+
+/// Whether the nodes have attributes, and this is none of them.
+pub(super) fn is_unknown_attribute(collector: &FindingCollector<'_>, name: &str) -> bool {
+    let of_nodes = collector.named("nvpair").filter(|pair| pair.ancestors().any(|at| at.has_tag_name("node")));
+    let known = Vec::from_iter(of_nodes.filter_map(|pair| pair.attribute("name")));
+    !name.starts_with('#') && !known.is_empty() && !known.contains(&name)
 }
 
 fn check_parameter<'d>(collector: &mut FindingCollector<'d>, pair: Node<'d, 'd>, name: &str) {

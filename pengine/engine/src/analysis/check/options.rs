@@ -1,5 +1,6 @@
 //! Checks the names and values of cluster options.
 
+use super::meta::is_unknown_attribute;
 use super::vocabulary::{accepts, all_options, is_option, meta_attribute};
 use super::{Code, collector::FindingCollector};
 use crate::base::spelling::nearest;
@@ -33,8 +34,13 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, is_of_pengined: bool) 
                         Code::InvalidValue,
                         pair,
                         "value",
-                        format!("'{value}' is not a valid value for the option {name}"),
+                        format!("'{value}' is not a valid value for the option {name}{}", choices(name)),
                     );
+                } else if let ("admission", Some(attribute)) = (name, value.strip_prefix("domain:"))
+                    && is_unknown_attribute(collector, attribute)
+                {
+                    let message = format!("no node has the attribute '{attribute}', so the loss of no domain would be tried");
+                    collector.typo(Code::InvalidValue, pair, "value", message);
                 }
             } else if meta_attribute(name).is_some_and(|known| known.distinct) {
                 let message = format!("{name} is a meta-attribute of resources; a default for all belongs in rsc_defaults");
@@ -51,6 +57,15 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, is_of_pengined: bool) 
                 }
             }
         }
+    }
+}
+
+/// The values of the options that only pengined has.
+fn choices(name: &str) -> &'static str {
+    match name {
+        "admission" => "; use any, fits, host or domain:ATTRIBUTE",
+        "preemption" => "; use lower-priority or never",
+        _ => "",
     }
 }
 

@@ -1,4 +1,4 @@
-//! Finds resources that need more than any node offers.
+//! Finds amounts that are no numbers, and resources that need more than any node offers.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
@@ -7,6 +7,7 @@ use crate::cib::PlacementStrategy;
 use crate::model::{Cluster, amount};
 
 pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
+    check_amounts(collector);
     let mut most: FxHashMap<&str, i32> = FxHashMap::default();
     for (name, value) in cluster.nodes.iter().flat_map(|(_, node)| &node.utilization) {
         let offered = most.entry(name).or_default();
@@ -49,6 +50,19 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, cluster: &Cluster) {
                 ),
             };
             collector.note(Code::UnofferedUtilization, place, "name", message);
+        }
+    }
+}
+
+/// The scheduler reads only the digits at the start of an amount, so a node could be overfilled without any sign (PLACE-87).
+fn check_amounts(collector: &mut FindingCollector<'_>) {
+    for set in collector.named("utilization") {
+        for pair in set.children().filter(|child| child.has_tag_name("nvpair")) {
+            let (Some(name), Some(value)) = (pair.attribute("name"), pair.attribute("value")) else { continue };
+            if value.trim().parse::<u64>().is_err() && !value.eq_ignore_ascii_case("INFINITY") {
+                let message = format!("'{value}' is not an amount of {name}; write a whole number without a unit, at least 0");
+                collector.typo(Code::InvalidValue, pair, "value", message);
+            }
         }
     }
 }

@@ -49,7 +49,7 @@ fn values(option: &KnownOption, present: Option<&str>) -> Vec<String> {
         }
         Accepts::Integer if option.name.ends_with("threshold") => texts(&["1"]),
         Accepts::Integer => texts(&["0", "100", "1000", "INFINITY"]),
-        Accepts::Any => Vec::new(),
+        Accepts::Any | Accepts::Admission => Vec::new(),
     };
     let is_present = |value: &str| match option.accepts {
         Accepts::Boolean => parse_bool(value) == parse_bool(present),

@@ -40,6 +40,8 @@ pub struct Assessment {
     pub unmoved: Vec<(String, String)>,
     /// The resources that need a ticket which this site lacks, or has in standby.
     pub without_ticket: BTreeSet<String>,
+    /// What is wrong with the replicas of clones.
+    pub replicas: Vec<super::ReplicaIssue>,
     /// Who could take over from each primary.
     pub redundancy: Vec<Redundancy>,
     /// `no-quorum-policy` is `ignore`.
@@ -96,7 +98,8 @@ impl Assessment {
             passed_over: bans.get(&BanReason::FailedPromotion).cloned().unwrap_or_default(),
             refused: bans.get(&BanReason::RefusedMigration).cloned().into_iter().flatten().collect(),
             redundancy: Redundancy::all(&plain.run),
-            unmoved: unmoved(&plain.run),
+            unmoved: unmoved(&plan.run),
+            replicas: super::ReplicaIssue::all(&plan.run),
             without_ticket: without_ticket(&plain.run),
         }
     }

@@ -84,7 +84,8 @@ pub(super) fn wanted_instances(run: &SchedulerState<'_>, clone: ResourceId, know
 
 fn read_numbers(run: &mut SchedulerState<'_>, clone: ResourceId, content: ElementRef<'_>) {
     let promotable = run[clone].promotable;
-    let wanted = wanted_instances(run, clone, run.cluster.nodes.len());
+    let raised = run.precautions.instance_counts.get(&run[clone].id).copied();
+    let wanted = raised.unwrap_or_else(|| wanted_instances(run, clone, run.cluster.nodes.len()));
     let max = crate::read::resources::limit_instances(run, clone, wanted, UsedLimits::instances);
     let promoted = |names: &[&str]| if promotable { number(run, clone, names, 1) } else { 0 };
     let config = CloneConfig {

@@ -1,6 +1,7 @@
 //! Shows an audit: its verdict, each of its scenarios, or metrics.
 
 mod metrics;
+mod options;
 mod scenarios;
 mod verdict;
 mod words;

@@ -75,8 +75,10 @@ impl Verdict {
         let mut page = self.page(SHOWN);
         if self.anything_runs {
             self.write_summary(&mut page);
-            page.blank();
-            page.line("--all shows each scenario.");
+            if self.names_options {
+                page.blank();
+                page.line("--all shows each scenario.");
+            }
         }
         text_of(page)
     }
@@ -102,30 +104,48 @@ impl Verdict {
             page.line(format_args!("This affects {}.", listed(&affected, "resources")));
         }
         if let Some(risk) = self.split_brain_text() {
-            page.line(format_args!("{risk} To accept the risk instead, use --accept-split-brain."));
+            page.line(self.with_option(risk, Some(" To accept the risk instead, use --accept-split-brain.")));
         }
         let (points, others) = self.weak_points.split_at(shown.min(self.weak_points.len()));
-        section(&mut page, "Single points of failure", points, |page, point| write_causes(page, &point.to_text(), &point.causes));
+        section(&mut page, "Single points of failure", points, |page, point| {
+            self.write_causes(page, &point.to_text(), &point.causes)
+        });
         if !others.is_empty() {
             page.line(format_args!("  and {} more", others.len()));
         }
         if let Some(idle) = losses_text(&self.report.stopped, self.idle_words(), &self.unpromoted) {
-            section(&mut page, "Even if nothing happens", &[idle], |page, idle| write_causes(page, idle, &self.idle_causes));
+            section(&mut page, "Even if nothing happens", &[idle], |page, idle| self.write_causes(page, idle, &self.idle_causes));
         }
         section(&mut page, "What helps", &self.remedies, |page, remedy| page.item(remedy));
         let pinned = BTreeSet::from_iter(self.weak_points.iter().flat_map(WeakPoint::pinned).map(String::as_str));
-        if !pinned.is_empty() {
+        if self.names_options && !pinned.is_empty() {
             page.blank();
             let list = Vec::from_iter(pinned).join(",");
             page.line(format_args!("If a resource belongs to one node on purpose, accept its loss: --accept-loss {list}"));
         }
         section(&mut page, "The cluster never becomes stable", &self.unrest(), |page, line| page.item(line));
         section(&mut page, "Resources that should stop but keep running", &self.stuck_plans, |page, plan| {
-            write_causes(page, &scenario_text(&plan.scenario), &plan.causes);
+            self.write_causes(page, &scenario_text(&plan.scenario), &plan.causes);
         });
-        section(&mut page, "Warnings", &self.warnings, |page, warning| page.item(warning));
-        section(&mut page, "The audit assumes", &self.assumptions, |page, assumption| page.item(assumption));
+        section(&mut page, "Warnings", &self.warnings, |page, warning| page.item(self.with_option(warning, warning.option())));
+        section(&mut page, "The audit assumes", &self.assumptions, |page, assumption| {
+            page.item(self.with_option(assumption, assumption.option()))
+        });
         page
+    }
+
+    fn with_option(&self, text: impl std::fmt::Display, option: Option<&str>) -> String {
+        format!("{text}{}", option.filter(|_| self.names_options).unwrap_or_default())
+    }
+
+    fn write_causes(&self, page: &mut Page, effect: &str, causes: &[Cause]) {
+        page.open(effect);
+        for cause in causes {
+            for sentence in cause.sentences() {
+                page.item(self.with_option(sentence, cause.option()));
+            }
+        }
+        page.end();
     }
 
     /// The scenarios that don't end. A loop that is understood is told once.
@@ -167,12 +187,6 @@ impl WeakPoint {
     }
 }
 
-fn write_causes(page: &mut Page, effect: &str, causes: &[Cause]) {
-    page.open(effect);
-    causes.iter().flat_map(Cause::sentences).for_each(|sentence| page.item(sentence));
-    page.end();
-}
-
 /// Says which services are in a bad state, and which have no primary. Nothing if there are none.
 fn losses_text(gone: &[String], state: &str, unpromoted: &[String]) -> Option<String> {
     let part = |names: &[String], one: &str, several: &str, rest: &str| {
@@ -192,5 +206,6 @@ fn kind_text(scenario: &Scenario) -> &'static str {
         Scenario::StartFailure { .. } => "a start fails everywhere",
         Scenario::QuorumLoss => "quorum is lost",
         Scenario::PairFailure { .. } => "two nodes fail",
+        Scenario::DomainFailure { .. } => "a whole domain fails",
     }
 }

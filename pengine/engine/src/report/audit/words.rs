@@ -42,6 +42,7 @@ pub fn scenario_text(scenario: &Scenario) -> String {
         Scenario::ResourceFailure { resource, node, .. } => format!("{resource} fails on {node}"),
         Scenario::StopFailure { resource, node, .. } => format!("the stop of {resource} fails on {node}"),
         Scenario::StartFailure { service } => format!("the start of {service} fails everywhere"),
+        Scenario::DomainFailure { attribute, value, .. } => format!("{attribute} {value} fails"),
         Scenario::QuorumLoss => "quorum is lost".to_owned(),
         Scenario::PairFailure { nodes: [one, other] } => format!("{one} and {other} fail"),
     }
@@ -78,8 +79,7 @@ impl Display for Caveat {
             Self::NoWatchdog => write!(f, "{}; {}", MISSING_WATCHDOG.meaning.replacen("The", "the", 1), MISSING_WATCHDOG.remedy),
             Self::NeverJoined(nodes) => write!(
                 f,
-                "the cluster has never seen {}, which may have no vote. Compare the nodes with corosync.conf, and use --quorum if fewer \
-                 are needed",
+                "the cluster has never seen {}, which may have no vote. Compare the nodes with corosync.conf",
                 listed(nodes, "nodes")
             ),
             Self::Leftovers(nodes) => write!(
@@ -98,17 +98,9 @@ impl Display for Caveat {
 impl Display for Cause {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoNodes => write!(
-                f,
-                "The configuration has no nodes. If it is only a part of a cluster's configuration, name the nodes with --nodes a,b."
-            ),
+            Self::NoNodes => write!(f, "The configuration has no nodes."),
             Self::NoNodeLeft => write!(f, "No node is online."),
-            Self::NoFenceDevice => {
-                write!(
-                    f,
-                    "Fencing is enabled, but there is no fence device. If this is only a part of the configuration, use --assume-fencing."
-                )
-            }
+            Self::NoFenceDevice => write!(f, "Fencing is enabled, but there is no fence device."),
             Self::NoQuorum { left, needed } => {
                 write!(
                     f,
@@ -185,26 +177,16 @@ impl Display for Assumption {
             }
             Self::AgentAttributes(attributes) => {
                 let attributes: Vec<String> = attributes.iter().map(|(name, value)| format!("{name}={value}")).collect();
-                write!(
-                    f,
-                    "Agents set these node attributes on the nodes where they run: {}. Use --attribute to assume different \
-                     values.",
-                    listed(&attributes, "attributes")
-                )
+                write!(f, "Agents set these node attributes on the nodes where they run: {}.", listed(&attributes, "attributes"))
             }
             Self::HealthyAttributes(attributes) => write!(
                 f,
                 "All nodes have these attributes, because the rules need such values and the input can't tell the real ones: {}. \
-                 Make sure that something sets them, or use --attribute to assume different values.",
+                 Make sure that something sets them.",
                 listed(&Vec::from_iter(attributes.iter().map(|(name, value)| format!("{name}={value}"))), "attributes")
             ),
             Self::UnsetAttributes(names) => {
-                write!(
-                    f,
-                    "Rules refer to these node attributes, which are not set on any node: {}. Use --attribute to assume values \
-                     for them.",
-                    listed(names, "attributes")
-                )
+                write!(f, "Rules refer to these node attributes, which are not set on any node: {}.", listed(names, "attributes"))
             }
             Self::Tickets(tickets) => write!(f, "These tickets are granted to this site: {}.", listed(tickets, "tickets")),
             Self::ClientNetworkWorks(addresses) => write!(
@@ -215,7 +197,7 @@ impl Display for Assumption {
             ),
             Self::FencingWorks => write!(f, "Each node can be fenced."),
             Self::FencingKeepsFailing(nodes) => {
-                write!(f, "The fencing of {} has failed, and keeps failing. --assume-fencing lets it succeed.", nodes.join(", "))
+                write!(f, "The fencing of {} has failed, and keeps failing.", nodes.join(", "))
             }
             Self::LostNodesAreOff => write!(
                 f,
@@ -229,14 +211,11 @@ impl Display for Assumption {
                 )
             }
             Self::Quorum { needed, nodes } => {
-                write!(f, "Quorum requires {needed} of the {nodes} nodes. Use --quorum to assume a different number.")
+                write!(f, "Quorum requires {needed} of the {nodes} nodes.")
             }
-            Self::AcceptedLosses(services) => write!(
-                f,
-                "Losing {} is allowed by --accept-loss, so such losses are not \
-                reported.",
-                services.join(", ")
-            ),
+            Self::AcceptedLosses(services) => {
+                write!(f, "Losing {} is accepted, so such losses are not reported.", services.join(", "))
+            }
             Self::DueActionsSucceed(services) => {
                 write!(
                     f,

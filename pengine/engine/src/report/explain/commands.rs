@@ -10,7 +10,7 @@ pub(super) const AND: &str = " && ";
 /// One of three commands, for `pengine`, `pcs` and `crm`. Each `{N}` stands for an argument.
 fn choose(tool: Tool, [pengine, pcs, crm]: [&str; 3], arguments: &[&str]) -> String {
     let pattern = match tool {
-        Tool::Pengine => pengine,
+        Tool::Pengine | Tool::Library => pengine,
         Tool::Pcs => pcs,
         Tool::Crm => crm,
     };
@@ -25,6 +25,9 @@ fn choose(tool: Tool, [pengine, pcs, crm]: [&str; 3], arguments: &[&str]) -> Str
 }
 
 pub(super) fn cleanup(tool: Tool, resource: &str, node: &str) -> String {
+    if tool == Tool::Library {
+        return format!("Change::cleanup({resource:?})");
+    }
     choose(
         tool,
         ["pengine resource cleanup {0} {1}", "pcs resource cleanup {0} node={1}", "crm resource cleanup {0} {1}"],
@@ -33,14 +36,23 @@ pub(super) fn cleanup(tool: Tool, resource: &str, node: &str) -> String {
 }
 
 pub(super) fn refresh(tool: Tool, resource: &str) -> String {
+    if tool == Tool::Library {
+        return format!("Change::refresh({resource:?})");
+    }
     choose(tool, ["pengine resource refresh {0}", "pcs resource refresh {0}", "crm resource refresh {0}"], &[resource])
 }
 
 pub(in crate::report) fn confirm_off(tool: Tool, node: &str) -> String {
+    if tool == Tool::Library {
+        return format!("Change::confirm_off({node:?})");
+    }
     choose(tool, ["pengine node confirm-off {0}", "pcs stonith confirm {0}", "stonith_admin --confirm {0}"], &[node])
 }
 
 pub(super) fn remove_node(tool: Tool, node: &str) -> String {
+    if tool == Tool::Library {
+        return format!("Change::remove({node:?})");
+    }
     choose(tool, ["pengine node remove {0}", "pcs cluster node clear {0}", "crm_node --force --remove {0}"], &[node])
 }
 
@@ -51,6 +63,9 @@ pub(super) fn run_by_hand(tool: Tool, resource: &str, action: &str) -> String {
 }
 
 pub(super) fn set_attribute(tool: Tool, node: &str, name: &str) -> String {
+    if tool == Tool::Library {
+        return format!("Change::attribute({node:?}, {name:?}, Some(VALUE))");
+    }
     let patterns =
         ["pengine node attribute set {0} {1} VALUE", "pcs node attribute {0} {1}=VALUE", "crm node attribute {0} set {1} VALUE"];
     choose(tool, patterns, &[node, name])
@@ -68,6 +83,9 @@ fn own_value(step: &Measure) -> Option<(&str, String)> {
 
 /// The commands for a remedy, if each of its steps has one. `then` stands between two commands.
 pub(super) fn commands(tool: Tool, measure: &Measure, spots: &[Spot], then: &str) -> Option<String> {
+    if tool == Tool::Library {
+        return None;
+    }
     let mut lines: Vec<String> = Vec::new();
     let mut follows_start = false;
     let mut steps = measure.steps().iter().zip(spots).peekable();

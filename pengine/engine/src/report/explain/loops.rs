@@ -19,9 +19,10 @@ impl Loop {
             );
         }
         let way_out = |id: &String| {
-            let command = commands(self.tool, &Self::removal(id), &[Spot::Usual], "")?;
-            Some(Item::from(format!("the loop ends without the constraint '{id}': {command}")))
+            let command = commands(self.tool, &Self::removal(id), &[Spot::Usual], "");
+            let command = command.map_or_else(String::new, |command| format!(": {command}"));
+            Item::from(format!("the loop ends without the constraint '{id}'{command}"))
         };
-        Passage { kind: PassageKind::Sentence, text, items: self.constraints.iter().filter_map(way_out).collect() }
+        Passage { kind: PassageKind::Sentence, text, items: self.constraints.iter().map(way_out).collect() }
     }
 }

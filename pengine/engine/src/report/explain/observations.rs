@@ -1,7 +1,7 @@
 //! Says what the input shows of the layers below the scheduler, and what helps there.
 
 use super::commands::{confirm_off, remove_node, run_by_hand};
-use super::words::names_text;
+use super::words::{names_text, pin_text};
 use crate::agent::Reading;
 use crate::analysis::explain::{Diagnosis, Fact, NodeDiagnosis, Observation, Tool, Wait};
 use crate::analysis::fencing::MISSING_WATCHDOG;
@@ -25,6 +25,8 @@ impl Observation {
                 (text.to_owned(), Vec::new(), None)
             }
             Self::Avoidable(loss) => (loss.to_string(), Vec::new(), None),
+            Self::Replicas { resource, pin } => (format!("{}.", pin_text(resource, pin)), Vec::new(), None),
+            Self::ReplicaIssue(issue) => (format!("{issue}."), Vec::new(), None),
             Self::NoWatchdog => (format!("{}.", MISSING_WATCHDOG.meaning), Vec::new(), None),
             Self::WaitsForAll { absent } => {
                 let text = format!(
@@ -135,7 +137,7 @@ impl Observation {
                     .to_owned(),
                 "check that the nodes reach each other on corosync's ports (UDP 5405), and not by a loopback address".to_owned(),
             ],
-            Self::Avoidable(_) | Self::Lever(_) => Vec::new(),
+            Self::Avoidable(_) | Self::Replicas { .. } | Self::ReplicaIssue(_) | Self::Lever(_) => Vec::new(),
             Self::OnlyStorageFencing { .. } => {
                 vec!["reboot a fenced node by hand. For an automatic reboot, add sbd, a watchdog or a power device".to_owned()]
             }
@@ -242,6 +244,8 @@ impl serde::Serialize for Observation {
         let kind = match self {
             Self::NoCoordinator => "no_coordinator",
             Self::Avoidable(_) => "avoidable_loss",
+            Self::Replicas { .. } => "placed_replicas",
+            Self::ReplicaIssue(_) => "replica_issue",
             Self::NoWatchdog => "no_watchdog",
             Self::WaitsForAll { .. } => "wait_for_all",
             Self::RefusesChanges => "refuses_changes",
@@ -316,6 +320,9 @@ impl Diagnosis {
         };
         let time = |seconds| TimeZone::default().format(seconds, "%F %T UTC");
         let (since, until) = (time(began.saturating_sub(5)), time(ended.saturating_add(5)));
+        if self.tool == Tool::Library {
+            return vec![format!("find out what happened to {resource} on {node} between {since} and {until}")];
+        }
         let mut steps = vec![format!("read the log of {node}: journalctl --since '{since}' --until '{until}'")];
         if failure.operation == "start"
             && !self.explanation.runs()

@@ -31,6 +31,7 @@ pub(super) fn general_advice(answer: &Answer, tool: Tool) -> Option<String> {
         MainCause::ActiveOnSeveral { resource, nodes } => {
             Some(format!("stop {resource} by hand on all but one of {}, then: {}", nodes.join(", "), refresh(tool, resource)))
         }
+        MainCause::NoFenceDevice if tool == Tool::Library => Some("choose a way to fence with ConfigBuilder::fencing".to_owned()),
         MainCause::NoFenceDevice => Some(format!("add a fence device; '{}' shows the agents", list_devices(tool))),
         MainCause::NotPromoted { nodes, .. } => promotion_advice(nodes),
         MainCause::KeptOff { nodes, .. } => nodes.iter().find_map(|at| obstacle_advice(at, tool)),

@@ -66,6 +66,9 @@ pub(super) fn precaution_text(reason: BanReason) -> &'static str {
              would demote the healthy promoted instance on another node"
         }
         BanReason::Pinned => "the cluster has chosen its place together with those of other resources",
+        BanReason::Cordon => "the node is cordoned, so it gets no resources that it doesn't have yet",
+        BanReason::Switchover => "a rebalance is moving the primary to another node",
+        BanReason::DueRestart => "the primary has to restart there, and hands its role to a replica first",
         BanReason::ArrivingPartner => "a resource that it must stay apart from is migrating there",
         BanReason::RefusedMigration => "its live migration there was refused, and is not retried until a cleanup",
         BanReason::ColdStart => "the cluster has just started, and waits for the node of the last primary",
@@ -83,14 +86,36 @@ pub(super) fn pin_text(resource: &str, Pin { nodes, reason }: &Pin) -> String {
         PinReason::Migrating => {
             format!("{resource} completes its live migration to {node} first, because a change of target would restart it")
         }
-        PinReason::Stays => format!("{resource} stays on {node}, because it need not make room for another resource"),
-        PinReason::Fits => format!("{resource} goes to {node}, so that the other resources have room, too"),
+        PinReason::Stays => {
+            format!("{resource} stays on {node}, because it runs there, and no node with room has a higher score")
+        }
+        PinReason::Fits => {
+            format!("{resource} goes to {node}, which is the best choice that leaves room for the other resources")
+        }
+        PinReason::PromotionFirst => format!("{resource} stays as it is on {node} until one of these replicas is promoted"),
+        PinReason::Spread(attribute) => {
+            format!("{resource} runs on {node}, because a new replica goes to the {attribute} that has the fewest")
+        }
+        PinReason::SpreadLimit { attribute, most } => {
+            format!("{resource} gets no further replica, because each {attribute} that is left has {most} (spread-max={most})")
+        }
+        PinReason::Outgrown(old) => format!("{resource} leaves {old}, because its needs have grown beyond the room there"),
+        PinReason::Preempted(other) => {
+            format!("{resource} gives up its room to {other}, which has a higher priority and fits nowhere else")
+        }
+        PinReason::Yields(other) => {
+            format!("{resource} gives up its node to {other}, which it must stay apart from, and which has no other node")
+        }
+        PinReason::Limited => format!("that node is full, or has a resource that {resource} must stay apart from"),
+        PinReason::NoRoom if !nodes.is_empty() => {
+            format!("{resource} runs only on {node}, because no other node has room for it beside the other resources")
+        }
         PinReason::MakesRoom(other) => format!("{resource} moves to {node} to make room for {other} (make-room=true)"),
         PinReason::NoRoom => format!("no node has room for {resource} beside the other resources"),
         PinReason::Detour(goal) => {
             format!("{resource} migrates to {node} first, because it swaps places with a resource on {goal}")
         }
-        PinReason::Rebalance => format!("{resource} migrates to {node}, because somebody has asked to rebalance the cluster"),
+        PinReason::Rebalance => format!("{resource} moves to {node}, because somebody has asked to rebalance the cluster"),
     }
 }
 

@@ -61,6 +61,7 @@ fn is_own_setting(name: &str) -> bool {
         "migration-threshold", "failure-timeout", "multiple-active", "allow-migrate", "allow-unhealthy-nodes",
         "ordered", "collocated", "notify", "interleave", "globally-unique", "clone", "clone-max", "clone-node-max", "clone-min",
         "promotable", "promoted-max", "promoted-node-max", "master-max", "master-node-max",
+        "spread-over", "spread-max", "min-available",
     ];
     OWN.contains(&name)
 }

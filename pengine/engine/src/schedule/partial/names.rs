@@ -6,7 +6,7 @@ use smol_str::SmolStr;
 use crate::read::history::failure_attributes::is_special;
 
 /// How the names of node attributes begin that are about one resource.
-const RESOURCE_ATTRIBUTES: [&str; 3] = ["fail-count-", "last-failure-", "master-"];
+const RESOURCE_ATTRIBUTES: [&str; 4] = ["fail-count-", "last-failure-", "master-", crate::model::ASSIGNED];
 
 /// Returns a name without the number of an instance, and without an operation: `web` for `web:1#start_0`.
 pub(super) fn stem(name: &str) -> &str {

@@ -1,8 +1,6 @@
 //! Sends one of the resources that swap their nodes to a third node first (NODE-71). The next decision moves it on.
 
-use super::fates::Fates;
-use super::layout::Layout;
-use super::units::Fleet;
+use super::ledger::Ledger;
 use crate::model::{NodeId, PinReason};
 use crate::schedule::Schedule;
 
@@ -10,46 +8,47 @@ use crate::schedule::Schedule;
 const MOST_PLANS: usize = 8;
 
 impl Schedule<'_> {
-    /// The decision with fewer swaps, if there is one.
-    pub(in super::super) fn with_detours(&self) -> Option<Self> {
+    /// A decision with fewer swaps than `placed`, which was planned with this ledger. Only a plan shows which migrations wait for each other.
+    pub(super) fn with_detours(&self, placed: &Self, ledger: &mut Ledger<'_>) -> Option<Self> {
         let (mut best, mut plans) = (None, MOST_PLANS);
-        while let Some(better) = best.as_ref().unwrap_or(self).with_detour(&mut plans) {
+        while let Some(better) = self.with_detour(best.as_ref().unwrap_or(placed), ledger, &mut plans) {
             best = Some(better);
         }
         best
     }
 
-    fn with_detour(&self, plans: &mut usize) -> Option<Self> {
-        let swapping = Some(self.swapping()).filter(|swapping| !swapping.is_empty())?;
-        let (cluster, fleet, old) = (&self.run.cluster, Fleet::of(&self.run, &self.unplaced()), Fates::of(self));
-        let planned = Layout::planned(&fleet);
-        let mut detours = Vec::new();
-        for (at, unit) in fleet
-            .units
-            .iter()
-            .enumerate()
-            .filter(|(_, unit)| unit.migrates && unit.leaves.iter().any(|leaf| swapping.contains(leaf)))
-        {
-            let is_third = |node: NodeId| unit.planned != Some(node) && unit.home != Some(node);
-            detours.extend(
-                cluster.node_order.iter().filter(|&&node| is_third(node) && planned.fits(at, node, &[])).map(|&node| (at, node)),
-            );
-        }
-        // A node that nothing leaves has its room already. A unit without a preference can stay there.
-        let is_being_left = |node: NodeId| cluster[node].running.iter().any(|&leaf| cluster[leaf].assigned != Some(node));
-        detours.sort_by_cached_key(|&(at, node)| (is_being_left(node), fleet.units[at].wants_to_move(), &fleet.units[at].needs));
-        for (at, node) in detours {
+    fn with_detour(&self, placed: &Self, ledger: &mut Ledger<'_>, plans: &mut usize) -> Option<Self> {
+        let swapping = Vec::from_iter(placed.swapping().into_iter().map(|leaf| &placed.run[leaf].id));
+        for (instance, goal, node) in detours(ledger, &swapping) {
             *plans = plans.checked_sub(1)?;
-            let mut layout = planned.clone();
-            layout.put(at, Some(node));
-            layout.reasons.extend(fleet.units[at].planned.map(|goal| (at, PinReason::Detour(cluster[goal].name.clone()))));
-            if let Some((schedule, new)) = layout.carry_out(self, &old)
-                && new.cost(cluster) <= old.cost(cluster)
-                && schedule.swapping().len() < swapping.len()
-            {
+            let (mark, unit) = (ledger.mark(), ledger.get(instance).unit);
+            ledger.put(instance, Some(node));
+            ledger.reasons.insert(unit, PinReason::Detour(ledger.fleet.cluster[goal].name.clone()));
+            if let Some(schedule) = self.carry_out(ledger).filter(|schedule| schedule.swapping().len() < swapping.len()) {
                 return Some(schedule);
             }
+            ledger.undo(mark);
+            ledger.reasons.remove(&unit);
         }
         None
     }
+}
+
+/// Each instance of these primitives, with its goal and a third node that has room for it. The best come first.
+fn detours(ledger: &Ledger<'_>, swapping: &[&String]) -> Vec<(usize, NodeId, NodeId)> {
+    let (fleet, mut found) = (ledger.fleet, Vec::new());
+    for instance in ledger.all().filter(|&instance| ledger.unit(instance).migrates) {
+        let unit = ledger.unit(instance);
+        let swaps = unit.parts.iter().any(|part| swapping.contains(&&fleet.cluster[part.leaf].id));
+        let Some(goal) = ledger.node(instance).filter(|_| swaps) else { continue };
+        let thirds = fleet.nodes.iter().filter(|&&node| !unit.is_active_on(node) && ledger.fits(instance, node, &[]));
+        found.extend(thirds.map(|&node| (instance, goal, node)));
+    }
+    // A node that nothing leaves has its room already. An instance without a preference can stay there.
+    let is_being_left =
+        |node| (0..fleet.units.len()).any(|at| fleet.units[at].is_active_on(node) && ledger.instance_on(at, node).is_none());
+    found.sort_by_cached_key(|&(instance, goal, node)| {
+        (is_being_left(node), ledger.score(instance, goal) > ledger.score(instance, node), ledger.size(instance))
+    });
+    found
 }

@@ -1,20 +1,39 @@
-//! Chooses nodes where the scheduler's own choice loses something (NODE-70 to NODE-72).
+//! The placer chooses the nodes of resources that compete for them, and keeps its choices (NODE-70 to NODE-72, NODE-90 to NODE-94).
 //!
-//! The scheduler places one resource after the other, and never takes a choice back. Here a small model of the cluster (`units.rs`) gets a
-//! better layout, which goes to the unchanged scheduler as bans. Its plan is taken only if it really is as good as foreseen (`fates.rs`).
+//! The scheduler places everything anew at each decision, so its result depends on when a transition was interrupted. The placer works on
+//! a small model instead. Its choices go to the unchanged scheduler as bans, and the scheduler orders the actions.
+//!
+//! ```text
+//! modelling.rs, units.rs ──▶ fleet.rs ──▶ placer.rs ──▶ ledger.rs ──▶ pins.rs ──▶ the scheduler ──▶ assignments.rs
+//! read the scheduler's run   the model    chooses       the choices   the bans                      stores them
+//! ```
 
+mod assignments;
+mod avoidable;
 mod detour;
-mod fates;
-mod foresight;
-mod layout;
+mod fleet;
+mod keeping;
+mod ledger;
+mod modelling;
+mod pins;
+mod placer;
+mod preemption;
+mod primaries;
+mod promotions;
 pub(super) mod rebalance;
-pub(super) mod repair;
+mod rolling;
+mod scores;
 mod search;
 mod units;
 
-use std::collections::BTreeSet;
+pub use assignments::AssignmentChange;
+pub use avoidable::AvoidableLoss;
+use fleet::Fleet;
+use ledger::Ledger;
+pub use placer::MAKE_ROOM;
+pub use preemption::PREEMPTION;
 
-use crate::model::ResourceId;
+use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Role, Task};
 use crate::schedule::Schedule;
 
 /// The move of a healthy resource.
@@ -31,8 +50,90 @@ pub struct Relocation {
 }
 
 impl Schedule<'_> {
-    /// The resources that have got no node.
-    fn unplaced(&self) -> BTreeSet<ResourceId> {
-        self.run.cluster.resources.iter().filter(|(_, resource)| resource.assigned.is_none()).map(|(id, _)| id).collect()
+    /// Whether the placer has to decide. A plan stands that leaves each competing primitive on its assigned node, because the placer
+    /// would do the same. This also works for an excerpt, which has all that moves or waits.
+    pub(super) fn needs_placer(&self) -> bool {
+        let (run, cluster) = (&self.run, &self.run.cluster);
+        if run.own_scores.is_none() || cluster.options.stop_all_resources {
+            return false;
+        }
+        let is_unsettled = |leaf: ResourceId| {
+            let resource = &cluster[leaf];
+            let is_promotion_due = resource.next_role == Role::Promoted && resource.role != Role::Promoted;
+            let rolls = run.history.outdated.contains(&leaf) && cluster.replica_rules(leaf).min_available > 0;
+            resource.active_on != resource.assigned.as_slice()
+                || is_promotion_due
+                || rolls
+                || run.is_crowded_out(leaf)
+                || resource.assigned.is_some_and(|node| !assignments::is_granted(cluster, leaf, node))
+        };
+        rebalance::requests(cluster).next().is_some()
+            || cluster.resources.ids().any(|id| cluster.competes(id) && is_unsettled(id))
+    }
+
+    /// Whether the transition may give a held replica its turn, or free room for an instance that has none. One without agent calls
+    /// changes nothing, and the next decision would be the same.
+    pub(super) fn may_help_waiting_instances(&self) -> bool {
+        let run = &self.run;
+        let is_waiting =
+            !run.precautions.held_replicas.is_empty() || run.cluster.resources.ids().any(|leaf| run.is_crowded_out(leaf));
+        let is_agent_call = |action: ActionId| !run.plan.graph[action].pseudo && run.plan.graph[action].resource.is_some();
+        is_waiting && run.plan.graph.node_indices().any(|action| is_agent_call(action) && self.is_in_transition(action))
+    }
+
+    /// The decision with the placer's choices. None if the scheduler has made the same ones.
+    pub(super) fn placed(&self) -> Option<Self> {
+        if !self.needs_placer() {
+            return None;
+        }
+        let mut fleet = Fleet::of(&self.run);
+        let (placed, blocked) = self.placed_with(&fleet);
+        if blocked.is_empty() {
+            return placed;
+        }
+        for unit in blocked {
+            fleet.units[unit].may_displace = false;
+        }
+        self.placed_with(&fleet).0
+    }
+
+    /// Also returns the units that can't start, if healthy instances would make way in vain.
+    fn placed_with(&self, fleet: &Fleet<'_>) -> (Option<Self>, Vec<usize>) {
+        let mut ledger = placer::place(fleet, fleet.makes_room);
+        rebalance::make_moves(&mut ledger);
+        let placed = self.carry_out(&ledger);
+        let schedule = placed.as_ref().unwrap_or(self);
+        let blocked = if ledger.has_displaced { schedule.blocked_units(&ledger) } else { Vec::new() };
+        let detoured = self.with_detours(schedule, &mut ledger);
+        (self.with_promotions_first(detoured.as_ref().unwrap_or(schedule), ledger).or(detoured).or(placed), blocked)
+    }
+
+    /// Lets the scheduler plan with the choices in a ledger. None if it has made the same ones.
+    fn carry_out(&self, ledger: &Ledger<'_>) -> Option<Self> {
+        let precautions = pins::precautions(ledger, &self.run);
+        let is_enough = ledger.reasons.is_empty() && ledger.promoting.is_empty() && pins::are_met(&precautions, &self.run);
+        (!is_enough).then(|| self.again_with(precautions))
+    }
+
+    fn blocked_units(&self, ledger: &Ledger<'_>) -> Vec<usize> {
+        let (cluster, mut blocked) = (&self.run.cluster, Vec::new());
+        for (at, unit) in ledger.fleet.units.iter().enumerate() {
+            let is_blocked = |&leaf: &ResourceId| {
+                let is_of_unit = unit.parts.iter().any(|part| cluster[leaf].xml_id == ledger.fleet.cluster[part.leaf].xml_id);
+                is_of_unit && cluster[leaf].assigned.is_some_and(|node| !self.will_be_on(leaf, node))
+            };
+            // This run may have further instances, so the resources are found by their names.
+            let top = cluster.find(&ledger.fleet.cluster[ledger.fleet.cluster.top_of(unit.parts[0].leaf)].id);
+            if top.is_some_and(|top| cluster.leaves(top).iter().any(is_blocked)) {
+                blocked.push(at);
+            }
+        }
+        blocked
+    }
+
+    /// Whether a primitive is active on a node, or the transition brings it there.
+    fn will_be_on(&self, leaf: ResourceId, node: NodeId) -> bool {
+        let mut starts = self.run.plan.on_node(leaf, ActionKey::once(Task::Start), node);
+        self.run[leaf].active_on.contains(&node) || starts.any(|start| self.is_in_transition(start))
     }
 }

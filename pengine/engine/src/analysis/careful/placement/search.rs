@@ -1,250 +1,222 @@
-//! Leaves the healthy units where they are, and places the others. One that fits nowhere may push smaller ones to other nodes.
+//! Finds free room for an instance. If there is none, it pushes smaller instances to other nodes.
 
 use std::cmp::Reverse;
 
-use super::layout::Layout;
-use super::units::{Fleet, Unit};
+use super::fleet::{Fleet, UnitKind};
+use super::ledger::Ledger;
 use crate::analysis::record::FAILED_START;
-use crate::cib::Score;
-use crate::model::{NodeId, PinReason};
+use crate::cib::{PlacementStrategy, Score};
+use crate::model::NodeId;
 
 /// How often one search may test whether something fits, before it stops pushing.
 const BUDGET: usize = 60_000;
-/// How many units may leave a node for one.
+/// How many instances may leave a node for one.
 const MOST_PUSHED: usize = 5;
-/// They are chosen among so many of the node's units.
+/// They are chosen among so many of the node's instances.
 const MOST_GUESTS: usize = 10;
 /// How many such choices of each size are tried.
 const MOST_CHOICES: usize = 30;
-/// A unit that is pushed may push others in turn.
+/// An instance that is pushed may push others in turn.
 const DEPTH: usize = 2;
 
-/// How a search goes about it.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Tactic {
-    /// Of equally good nodes it takes the fullest.
-    pub packs: bool,
-    /// The units with the best claim come first, and not those that are hard to place.
-    pub by_claim: bool,
-    pub moves_healthy: bool,
-    /// It may go against preferences that aren't infinite.
-    pub is_relaxed: bool,
+/// Which one of equally good nodes an instance takes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Filling {
+    Emptiest,
+    FewestResources,
+    First,
+    Fullest,
 }
 
-struct Search<'f> {
-    layout: Layout<'f>,
-    units: &'f [Unit],
-    tactic: Tactic,
-    /// The sum of each capacity on the available nodes.
-    totals: Vec<i64>,
-    sizes: Vec<i64>,
-    least_scores: Vec<Score>,
+impl Filling {
+    /// That of the cluster's placement strategy.
+    pub fn of(fleet: &Fleet<'_>) -> Self {
+        match fleet.cluster.options.placement_strategy {
+            PlacementStrategy::Balanced => Self::Emptiest,
+            PlacementStrategy::Minimal => Self::First,
+            PlacementStrategy::Default | PlacementStrategy::Utilization => Self::FewestResources,
+        }
+    }
+}
+
+/// The best node with room for an instance. An infinite score goes before the spreading, and that before any other score.
+pub(super) fn best_node(
+    ledger: &Ledger<'_>,
+    instance: usize,
+    filling: Filling,
+    is_open: impl Fn(NodeId) -> bool,
+) -> Option<NodeId> {
+    let rank = |&node: &NodeId| {
+        let (score, free) = (ledger.score(instance, node), ledger.fleet.size(ledger.free(node)));
+        let load = ledger.fleet.other_loads[node.index()] + ledger.guests(node).len();
+        let fill = match filling {
+            Filling::Emptiest => (free.saturating_neg(), load),
+            Filling::FewestResources => (0, load),
+            Filling::First => (0, 0),
+            Filling::Fullest => (free, 0),
+        };
+        (
+            score != Some(Score::INFINITY),
+            ledger.crowd(instance, node),
+            Reverse(score),
+            !ledger.unit(instance).is_active_on(node),
+            fill,
+        )
+    };
+    ledger.fleet.nodes.iter().copied().filter(|&node| ledger.fits(instance, node, &[]) && is_open(node)).min_by_key(rank)
+}
+
+pub(super) struct Search<'l, 'f> {
+    ledger: &'l mut Ledger<'f>,
+    filling: Filling,
     tests: usize,
-    /// The changes so far, each with the unit's former node.
-    journal: Vec<(usize, Option<NodeId>)>,
+    /// The instance that has been ordered to move. It may also push instances that are no easier to place.
+    forced: Option<usize>,
 }
 
-pub(super) fn search<'f>(fleet: &'f Fleet<'f>, tactic: Tactic) -> Layout<'f> {
-    let available = || fleet.cluster.nodes.ids().filter(|&node| fleet.cluster[node].is_available());
-    let totals =
-        Vec::from_iter((0..fleet.capacities.len()).map(|at| available().map(|node| fleet.rooms[node.index()][at].max(0)).sum()));
-    let least_score = |unit: &Unit| {
-        Some(unit.least_score()).filter(|&least| !tactic.is_relaxed || least == Score::INFINITY).unwrap_or_default()
-    };
-    let mut search = Search {
-        layout: Layout::empty(fleet),
-        units: &fleet.units,
-        tactic,
-        sizes: fleet.units.iter().map(|unit| size(&unit.needs, &totals)).collect(),
-        least_scores: fleet.units.iter().map(least_score).collect(),
-        totals,
-        tests: 0,
-        journal: Vec::new(),
-    };
-    let homeless = search.keep_healthy();
-    search.place_all(homeless);
-    search.finish()
-}
-
-/// One number for amounts of several capacities: the sum of their shares, in millionths.
-fn size(amounts: &[i64], totals: &[i64]) -> i64 {
-    amounts
-        .iter()
-        .zip(totals)
-        .map(|(amount, total)| amount.saturating_mul(1_000_000) / total.max(&1))
-        .fold(0, i64::saturating_add)
-}
-
-impl<'f> Search<'f> {
-    /// The node of a healthy unit that has no reason of its own to leave.
-    fn home(&self, unit: usize) -> Option<NodeId> {
-        self.units[unit].home.filter(|&home| self.allows(unit, home))
+impl<'l, 'f> Search<'l, 'f> {
+    pub fn new(ledger: &'l mut Ledger<'f>, filling: Filling) -> Self {
+        Self { ledger, filling, tests: 0, forced: None }
     }
 
-    fn allows(&self, unit: usize, node: NodeId) -> bool {
-        self.units[unit].score(node) >= Some(self.least_scores[unit])
-    }
-
-    fn nodes_for(&self, unit: usize, closed: &[NodeId]) -> Vec<NodeId> {
-        self.layout
-            .fleet
-            .cluster
-            .node_order
-            .iter()
-            .copied()
-            .filter(|node| self.allows(unit, *node) && !closed.contains(node))
-            .collect()
-    }
-
-    /// Returns the units that need another node.
-    fn keep_healthy(&mut self) -> Vec<usize> {
-        let mut all = Vec::from_iter(0..self.units.len());
-        // If they no longer fit together, those are left over that are easiest to move.
-        all.sort_by_key(|&at| (self.units[at].is_free_to_move(), self.units[at].migrates, Reverse(self.sizes[at])));
-        all.retain(|&unit| {
-            let Some(home) = self.home(unit) else { return true };
-            let fits = self.layout.fits(unit, home, &[]);
-            self.layout.put(unit, fits.then_some(home));
-            !fits && self.tactic.moves_healthy
-        });
-        all
-    }
-
-    fn place_all(&mut self, mut homeless: Vec<usize>) {
-        homeless.sort_by_cached_key(|&at| {
-            let unit = &self.units[at];
-            let choices = self.nodes_for(at, &[]).into_iter().filter(|&node| self.layout.fits(at, node, &[])).count();
-            (
-                Reverse(self.tactic.by_claim.then_some((unit.priority, unit.planned.is_some()))),
-                choices > 1,
-                Reverse(self.sizes[at]),
-            )
-        });
-        for &unit in &homeless {
-            let ways = [false].into_iter().chain(self.tactic.moves_healthy.then_some(true));
-            let mut ways = ways.flat_map(|moves_healthy| (0..=DEPTH).map(move |depth| (depth, moves_healthy)));
-            _ = self.has_room_in_all(unit) && ways.any(|(depth, moves_healthy)| self.insert(unit, depth, moves_healthy, &[]));
+    /// Gives a waiting instance a node for all of its parts, or changes nothing.
+    pub fn place(&mut self, instance: usize, moves_healthy: bool) {
+        let mark = self.ledger.mark();
+        self.ledger.evict(instance);
+        if !(self.has_room_in_all(instance) && self.insert_gently(instance, moves_healthy, &[])) {
+            self.ledger.undo(mark);
         }
     }
 
-    fn has_room_in_all(&self, unit: usize) -> bool {
-        let cluster = self.layout.fleet.cluster;
-        let free = |at: usize| {
-            cluster.nodes.ids().filter(|&node| cluster[node].is_available()).map(move |node| self.layout.free(node)[at].max(0))
-        };
-        self.units[unit].needs.iter().enumerate().all(|(at, &need)| need <= free(at).sum())
-    }
-
-    /// Uses the room that pushing has left, as the next decision would.
-    fn finish(mut self) -> Layout<'f> {
-        for (at, unit) in self.units.iter().enumerate() {
-            let node = self.layout.node(at);
-            let may_move = self.home(at).is_none() || unit.wants_to_move() || node.is_some() && node != unit.home;
-            let best = may_move.then(|| self.best_node(at, &[])).flatten();
-            if let Some(best) = best.filter(|&best| unit.score(best) > node.and_then(|node| unit.score(node))) {
-                self.layout.put(at, Some(best));
+    /// Moves an instance to a node that is not closed, or changes nothing.
+    pub fn force(&mut self, instance: usize, closed: &[NodeId]) -> bool {
+        let (mark, from) = (self.ledger.mark(), self.ledger.node(instance));
+        self.ledger.put(instance, None);
+        self.forced = Some(instance);
+        // A swap with those that it pushes comes last, because the moves then wait for each other (NODE-71).
+        for taken in [from.as_slice(), &[]] {
+            for count in 1..=MOST_PUSHED {
+                let choices = self.choices(instance, count, self.ledger.unit(instance).may_displace, closed);
+                if choices.iter().any(|(node, pushed)| self.push(instance, (*node, pushed), DEPTH - 1, true, taken)) {
+                    return true;
+                }
             }
         }
-        for (at, unit) in self.units.iter().enumerate() {
-            let Some(home) = self.home(at).filter(|&home| self.layout.node(at) != Some(home) && !unit.wants_to_move()) else {
-                continue;
-            };
-            let rank = |other: &usize| (self.units[*other].home != Some(home), unit.partners.contains(other), self.sizes[*other]);
-            let winner = self.layout.guests(home).max_by_key(rank).and_then(|other| self.units[other].leaves.first());
-            let cluster = self.layout.fleet.cluster;
-            self.layout.reasons.extend(winner.map(|&leaf| (at, PinReason::MakesRoom(cluster[cluster.top_of(leaf)].id.clone()))));
-        }
-        self.layout
+        self.ledger.undo(mark);
+        false
     }
 
-    fn best_node(&mut self, unit: usize, closed: &[NodeId]) -> Option<NodeId> {
-        let nodes = self.nodes_for(unit, closed);
-        self.tests += nodes.len();
-        nodes.into_iter().filter(|&node| self.layout.fits(unit, node, &[])).min_by_key(|&node| {
-            let free = size(self.layout.free(node), &self.totals);
-            (
-                Reverse(self.units[unit].score(node)),
-                if self.tactic.packs { free } else { free.saturating_neg() },
-                self.units[unit].planned != Some(node),
-            )
-        })
+    /// Tries the ways that disturb least first.
+    fn insert_gently(&mut self, instance: usize, moves_healthy: bool, closed: &[NodeId]) -> bool {
+        let may_displace = moves_healthy && self.ledger.unit(instance).may_displace;
+        (0..=DEPTH).any(|depth| self.insert(instance, depth, false, closed))
+            || may_displace && (1..=DEPTH).any(|depth| self.insert(instance, depth, true, closed))
     }
 
-    fn put(&mut self, unit: usize, node: Option<NodeId>) {
-        self.journal.push((unit, self.layout.node(unit)));
-        self.layout.put(unit, node);
+    fn has_room_in_all(&self, instance: usize) -> bool {
+        let free = |at: usize| self.ledger.fleet.nodes.iter().map(|&node| self.ledger.free(node)[at].max(0)).sum();
+        self.ledger.get(instance).needs.iter().enumerate().all(|(at, &need)| need <= free(at))
     }
 
-    /// Gives a unit a node. Nothing healthy is pushed to a node of the same chain, so the moves never wait for each other.
-    fn insert(&mut self, unit: usize, depth: usize, moves_healthy: bool, closed: &[NodeId]) -> bool {
+    /// Gives an instance a node. Nothing healthy is pushed to a node of the same chain, so the moves never wait for each other.
+    fn insert(&mut self, instance: usize, depth: usize, moves_healthy: bool, closed: &[NodeId]) -> bool {
         // One that runs nowhere holds no room that another one could wait for.
-        let is_down = self.units[unit].leaves.iter().all(|&leaf| self.layout.fleet.cluster.healthy_node(leaf).is_none());
-        if let Some(node) = self.best_node(unit, if is_down { &[] } else { closed }) {
-            self.put(unit, Some(node));
+        let is_down = !self.ledger.unit(instance).homes.iter().any(|home| home.is_healthy);
+        self.tests += self.ledger.fleet.nodes.len();
+        if let Some(node) = best_node(self.ledger, instance, self.filling, |node| is_down || !closed.contains(&node)) {
+            self.ledger.put(instance, Some(node));
             return true;
         }
         let Some(depth) = depth.checked_sub(1) else { return false };
         // Attempts that move nothing healthy must leave steps for the others.
         let budget = if moves_healthy { 3 * BUDGET } else { BUDGET };
         for count in 1..=MOST_PUSHED {
-            let choices = if self.tests < budget { self.choices(unit, count, moves_healthy, closed) } else { Vec::new() };
-            for (node, pushed) in choices {
-                let (mark, closed) = (self.journal.len(), [closed, &[node]].concat());
-                pushed.iter().for_each(|&other| self.put(other, None));
-                self.put(unit, Some(node));
-                if pushed.iter().all(|&other| self.insert(other, depth, moves_healthy, &closed)) {
-                    return true;
-                }
-                self.journal.drain(mark..).rev().for_each(|(unit, node)| self.layout.put(unit, node));
+            let choices = if self.tests < budget { self.choices(instance, count, moves_healthy, closed) } else { Vec::new() };
+            if choices.iter().any(|(node, pushed)| self.push(instance, (*node, pushed), depth, moves_healthy, closed)) {
+                return true;
             }
         }
         false
     }
 
-    /// The nodes on which a unit fits once so many others have left, with these others. The cheapest come first.
-    fn choices(&mut self, unit: usize, count: usize, moves_healthy: bool, closed: &[NodeId]) -> Vec<(NodeId, Vec<usize>)> {
-        let mut found = Vec::new();
-        for node in self.nodes_for(unit, closed) {
-            let guests = self.pushable(unit, node, moves_healthy && !self.has_failed_to_start(unit, node));
+    fn push(
+        &mut self,
+        instance: usize,
+        (node, pushed): (NodeId, &[usize]),
+        depth: usize,
+        moves_healthy: bool,
+        closed: &[NodeId],
+    ) -> bool {
+        let (mark, closed) = (self.ledger.mark(), [closed, &[node]].concat());
+        let displaces = pushed.iter().any(|&other| self.ledger.is_active(other));
+        for &other in pushed {
+            self.ledger.put(other, None);
+        }
+        self.ledger.put(instance, Some(node));
+        let has_worked = pushed.iter().all(|&other| self.insert(other, depth, moves_healthy, &closed));
+        if has_worked {
+            self.ledger.has_displaced |= displaces;
+        } else {
+            self.ledger.undo(mark);
+        }
+        has_worked
+    }
+
+    /// The nodes on which an instance fits once so many others have left, with these others. The cheapest come first.
+    fn choices(&mut self, instance: usize, count: usize, moves_healthy: bool, closed: &[NodeId]) -> Vec<(NodeId, Vec<usize>)> {
+        let (ledger, mut found) = (&*self.ledger, Vec::new());
+        for &node in ledger.fleet.nodes.iter().filter(|&&node| !closed.contains(&node) && ledger.admits(instance, node)) {
+            let moves_healthy = moves_healthy && !has_failed_to_start(ledger, instance, node);
+            let guests = pushable(ledger, instance, node, moves_healthy, self.forced == Some(instance));
             for set in (0..1_u32 << guests.len()).filter(|set| set.count_ones() as usize == count) {
                 let pushed =
                     Vec::from_iter(guests.iter().enumerate().filter(|(at, _)| set >> at & 1 == 1).map(|(_, &guest)| guest));
                 self.tests += 1;
-                found.extend(self.layout.fits(unit, node, &pushed).then_some((node, pushed)));
+                found.extend(ledger.fits(instance, node, &pushed).then_some((node, pushed)));
             }
         }
         found.sort_by_cached_key(|(node, pushed)| {
-            let healthy = || pushed.iter().filter(|&&other| self.home(other) == Some(*node));
-            let bulk = pushed.iter().map(|&other| self.sizes[other].saturating_pow(2)).fold(0, i64::saturating_add);
-            (
-                healthy().filter(|&&other| !self.units[other].migrates).count(),
-                healthy().count(),
-                Reverse(self.units[unit].score(*node)),
-                bulk,
-            )
+            let active = || pushed.iter().filter(|&&other| ledger.is_active(other));
+            let restarts = active().filter(|&&other| !ledger.unit(other).migrates).count();
+            let bulk = pushed.iter().map(|&other| ledger.size(other).saturating_pow(2)).fold(0, i64::saturating_add);
+            (restarts, active().count(), ledger.crowd(instance, *node), Reverse(ledger.score(instance, *node)), bulk)
         });
         found.truncate(MOST_CHOICES);
         found
     }
+}
 
-    /// Whether room on a node would probably be made in vain. Healthy units would move for that each time the failure expires.
-    fn has_failed_to_start(&self, unit: usize, node: NodeId) -> bool {
-        let cluster = self.layout.fleet.cluster;
-        let mut records = cluster[node].attributes.iter().filter_map(|(name, _)| name.strip_prefix(FAILED_START));
-        records.any(|primitive| self.units[unit].leaves.iter().any(|&leaf| cluster[leaf].xml_id == primitive))
-    }
+/// Whether room on a node would probably be made in vain. Healthy instances would move for that each time the failure expires.
+fn has_failed_to_start(ledger: &Ledger<'_>, instance: usize, node: NodeId) -> bool {
+    let cluster = ledger.fleet.cluster;
+    let mut records = cluster[node].attributes.iter().filter_map(|(name, _)| name.strip_prefix(FAILED_START));
+    records.any(|primitive| ledger.unit(instance).parts.iter().any(|part| cluster[part.leaf].xml_id == primitive))
+}
 
-    /// The units that might leave a node for another one: its partners, and then the largest that are easier to place.
-    fn pushable(&self, unit: usize, node: NodeId, moves_healthy: bool) -> Vec<usize> {
-        let is_partner = |other: usize| self.units[unit].partners.contains(&other);
-        let choices = |at: usize| self.units[at].scores.iter().flatten().count().saturating_sub(self.units[at].partners.len());
-        let is_easier =
-            |other: usize| self.sizes[other] > 0 && (self.sizes[other] < self.sizes[unit] || choices(other) > choices(unit));
-        let may_move = |other: usize| self.home(other) != Some(node) || moves_healthy && self.units[other].is_free_to_move();
-        let mut guests =
-            Vec::from_iter(self.layout.guests(node).filter(|&other| may_move(other) && (is_partner(other) || is_easier(other))));
-        guests.sort_by_key(|&other| (!is_partner(other), self.sizes[other] > self.sizes[unit], Reverse(self.sizes[other])));
-        guests.truncate(MOST_GUESTS);
-        guests
+/// The instances that might leave a node for another one: its partners, and then the largest that are easier to place.
+fn pushable(ledger: &Ledger<'_>, instance: usize, node: NodeId, moves_healthy: bool, is_forced: bool) -> Vec<usize> {
+    let mut guests = Vec::from_iter(ledger.guests(node).filter(|&other| may_move(ledger, other, node, moves_healthy)));
+    if guests.is_empty() {
+        return guests;
     }
+    let (rivals, size) = (Vec::from_iter(ledger.rivals(ledger.get(instance).unit, node)), ledger.size(instance));
+    let choices = |at: usize| ledger.unit(at).parts[0].scores.open_nodes().saturating_sub(ledger.unit(at).partners.len());
+    let is_easier =
+        |other: usize| ledger.size(other) > 0 && (is_forced || ledger.size(other) < size || choices(other) > choices(instance));
+    guests.retain(|&other| rivals.contains(&other) || is_easier(other));
+    guests.sort_by_key(|&other| (!rivals.contains(&other), ledger.size(other) > size, Reverse(ledger.size(other))));
+    guests.truncate(MOST_GUESTS);
+    guests
+}
+
+/// A stored assignment counts as a healthy instance. Otherwise the result would depend on which starts have begun.
+fn may_move(ledger: &Ledger<'_>, instance: usize, node: NodeId, moves_healthy: bool) -> bool {
+    let unit = ledger.unit(instance);
+    if unit.kind == UnitKind::Reserved || ledger.score(instance, node) == Some(Score::INFINITY) {
+        return false;
+    }
+    ledger.home(instance).is_none_or(|home| {
+        let is_disruptive = home.is_starting || home.is_primary || unit.is_ordered_first || unit.min_available > 0;
+        moves_healthy && !home.is_fixed && !(home.is_active && is_disruptive)
+    })
 }

@@ -1,230 +1,369 @@
-//! The model of the search: units that must share a node, with their needs, scores and partners.
-//!
-//! All that this doesn't model keeps the node that the scheduler has given it.
+//! Builds the placer's model from a finished run of the scheduler, whose code has computed the scores.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use petgraph::unionfind::UnionFind;
+use petgraph::algo::kosaraju_scc;
+use petgraph::graphmap::DiGraphMap;
+use rustc_hash::FxBuildHasher;
 
-use super::fates::priority;
-use crate::cib::Score;
-use crate::model::{ActionKey, Cluster, Colocation, NodeId, OrderingKinds, ResourceId, SchedulerState, Side, Task};
+use super::assignments::{Assignment, Claim};
+use super::fleet::{Amounts, Fleet, Home, Part, Partition, Partner, Spread, Unit, UnitKind};
+use super::modelling::{Modelled, Set, foreseen_node};
+use super::scores::{Row, Rows};
+use super::{MAKE_ROOM, PREEMPTION, rebalance};
+use crate::cib::{Score, is_true};
+use crate::model::{ActionKey, Cluster, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task};
+use crate::place::promotion_score::agent_score;
 
-/// Primitives that must share a node.
-#[derive(Debug, Clone)]
-pub(super) struct Unit {
-    pub leaves: Vec<ResourceId>,
-    /// In the order of [`Fleet::capacities`].
-    pub needs: Vec<i64>,
-    /// By the indices of the nodes; none where it can't run. Its present node has the stickiness.
-    pub scores: Vec<Option<Score>>,
-    pub stickiness: Score,
-    pub priority: i32,
-    /// Where it is healthy, and may stay.
-    pub home: Option<NodeId>,
-    /// Where the scheduler puts it, or a part of it.
-    pub planned: Option<NodeId>,
-    pub migrates: bool,
-    pub is_starting: bool,
-    /// Another resource would restart with it.
-    pub is_ordered_first: bool,
-    /// The indices of the units that it must stay apart from.
-    pub partners: Vec<usize>,
-}
-
-/// The units of a cluster, and the room for them.
-#[derive(Debug, Clone)]
-pub(super) struct Fleet<'c> {
-    pub cluster: &'c Cluster,
-    /// The names of the capacities that something needs.
-    pub capacities: Vec<&'c str>,
-    /// What the other resources leave of these on each node.
-    pub rooms: Vec<Vec<i64>>,
-    pub units: Vec<Unit>,
-    /// No primitive was given up.
-    pub is_whole: bool,
+struct Builder<'c, 'r> {
+    run: &'c SchedulerState<'r>,
+    fleet: Fleet<'c>,
+    modelled: BTreeSet<ResourceId>,
+    stored: BTreeMap<&'c str, Vec<(NodeId, Assignment<'c>)>>,
+    /// The index of each primitive's unit.
+    owners: BTreeMap<ResourceId, usize>,
+    rows: Rows,
 }
 
 impl<'c> Fleet<'c> {
-    /// The model of a finished run. The primitives in `given_up` stay down.
-    pub fn of(run: &'c SchedulerState<'_>, given_up: &BTreeSet<ResourceId>) -> Self {
-        let cluster = &run.cluster;
-        let wanted = wanted_leaves(run, given_up);
-        let capacities =
-            Vec::from_iter(BTreeSet::from_iter(wanted.iter().flat_map(|&leaf| cluster.needs(leaf)).map(|(name, _)| name)));
-        let units = modelled_sets(cluster, &wanted).into_iter().filter_map(|leaves| Unit::of(run, leaves, &capacities)).collect();
-        let rooms = cluster.nodes.ids().map(|node| capacities.iter().map(|name| cluster.room(node, name)).collect()).collect();
-        let mut fleet = Self { cluster, capacities, rooms, units, is_whole: given_up.is_empty() };
-        let owners = fleet.owners();
-        for (leaf, node) in owners.keys().filter_map(|&leaf| Some((leaf, cluster[leaf].assigned?))) {
-            let needs = needs_of(cluster, &[leaf], &fleet.capacities);
-            fleet.rooms[node.index()].iter_mut().zip(needs).for_each(|(room, need)| *room += need);
+    pub fn of(run: &'c SchedulerState<'_>) -> Self {
+        let (cluster, modelled) = (&run.cluster, Modelled::of(run));
+        let (fleet, stored) = (Self::without_units(run), Assignment::all(cluster));
+        let mut builder =
+            Builder { run, fleet, modelled: modelled.leaves(cluster), stored, owners: BTreeMap::new(), rows: Rows::default() };
+        for set in &modelled.sets {
+            builder.add_set(set);
         }
-        cluster.colocations.iter().for_each(|(_, colocation)| fleet.add_colocation(colocation, &owners));
-        fleet.add_orders(run, &owners);
-        fleet.units.iter_mut().for_each(|unit| unit.home = unit.home.filter(|&home| unit.score(home).is_some()));
-        fleet
+        for &clone in &modelled.clones {
+            builder.add_clone(clone);
+        }
+        for leaf in cluster.resources.ids().filter(|&leaf| cluster[leaf].is_primitive()) {
+            if !builder.modelled.contains(&leaf) {
+                builder.add_other(leaf);
+            }
+        }
+        builder.add_partners();
+        builder.add_orders();
+        builder.fleet
     }
 
-    /// The same on the assumption that a group migrates if all of its members can. None if that makes no difference.
-    pub fn with_migrating_groups(&self) -> Option<Self> {
-        let may_migrate = |unit: &Unit| unit.leaves.iter().all(|&leaf| self.cluster[leaf].may_migrate);
-        let mut fleet = self.units.iter().any(|unit| !unit.migrates && may_migrate(unit)).then(|| self.clone())?;
-        fleet.units.iter_mut().for_each(|unit| unit.migrates = may_migrate(unit));
-        Some(fleet)
+    fn without_units(run: &'c SchedulerState<'_>) -> Self {
+        let cluster = &run.cluster;
+        let needs = cluster.resources.ids().filter(|&leaf| cluster[leaf].is_primitive()).flat_map(|leaf| cluster.needs(leaf));
+        let capacities = Vec::from_iter(BTreeSet::from_iter(needs.map(|(name, _)| name)));
+        let mut rooms: Vec<Amounts> =
+            cluster.nodes.ids().map(|node| capacities.iter().map(|name| cluster.room(node, name)).collect()).collect();
+        // The run has subtracted what it has assigned.
+        for (leaf, node) in cluster.resources.iter().filter_map(|(leaf, resource)| Some((leaf, resource.assigned?))) {
+            for (room, need) in rooms[node.index()].iter_mut().zip(needs_of(cluster, leaf, &capacities)) {
+                *room += need;
+            }
+        }
+        let mut nodes = Vec::from_iter(cluster.nodes.ids().filter(|&node| cluster[node].is_available()));
+        nodes.sort_by_key(|&node| &cluster[node].name);
+        Self {
+            cluster,
+            totals: (0..capacities.len()).map(|at| nodes.iter().map(|node| rooms[node.index()][at].max(0)).sum()).collect(),
+            nodes,
+            capacities,
+            rooms,
+            other_loads: vec![0; cluster.nodes.len()],
+            partitions: Vec::new(),
+            units: Vec::new(),
+            makes_room: is_true(cluster.options.text(MAKE_ROOM)),
+            preempts: !cluster.options.text(PREEMPTION).eq_ignore_ascii_case("never"),
+        }
+    }
+}
+
+fn needs_of(cluster: &Cluster, leaf: ResourceId, capacities: &[&str]) -> Amounts {
+    capacities
+        .iter()
+        .map(|&capacity| cluster.needs(leaf).filter(|&(name, _)| name == capacity).map(|(_, need)| need).sum())
+        .collect()
+}
+
+impl<'c> Builder<'c, '_> {
+    fn cluster(&self) -> &'c Cluster {
+        &self.run.cluster
     }
 
-    /// The index of each primitive's unit.
-    pub fn owners(&self) -> BTreeMap<ResourceId, usize> {
-        self.units.iter().enumerate().flat_map(|(at, unit)| unit.leaves.iter().map(move |&leaf| (leaf, at))).collect()
+    fn part(&mut self, leaf: ResourceId, row: Vec<Option<Score>>, homes: &[NodeId], after: Vec<usize>) -> Part {
+        let scores = self.rows.share(row, homes);
+        Part { leaf, needs: needs_of(self.cluster(), leaf, &self.fleet.capacities), scores, after }
     }
 
-    fn units_in(&self, resource: ResourceId, owners: &BTreeMap<ResourceId, usize>) -> BTreeSet<usize> {
-        self.cluster.leaves(resource).iter().filter_map(|leaf| owners.get(leaf).copied()).collect()
+    fn unit(&self, kind: UnitKind, parts: Vec<Part>) -> Unit {
+        let (cluster, leaves) = (self.cluster(), || parts.iter().map(|part| part.leaf));
+        // The order of a group may turn the migrations of its members into restarts.
+        let is_alone = |leaf: ResourceId| cluster[leaf].parent.is_none_or(|group| cluster[group].children.len() == 1);
+        Unit {
+            kind,
+            count: 1,
+            priority: leaves().map(|leaf| cluster[cluster.outermost_of(leaf)].priority).max().unwrap_or(0),
+            stickiness: leaves().fold(Score::ZERO, |sum, leaf| sum + cluster[leaf].stickiness.max(Score::ZERO)),
+            homes: Vec::new(),
+            partners: Vec::new(),
+            spread: None,
+            min_available: 0,
+            migrates: kind == UnitKind::Single && leaves().all(|leaf| cluster[leaf].may_migrate && is_alone(leaf)),
+            is_ordered_first: false,
+            may_displace: true,
+            parts,
+        }
     }
 
-    /// A colocation with a resource outside of the model is a score on that resource's nodes.
-    fn add_colocation(&mut self, colocation: &Colocation, owners: &BTreeMap<ResourceId, usize>) {
-        let (cluster, &Colocation { dependent, primary, primary_role, score, .. }) = (self.cluster, colocation);
-        if !colocation.keeps_apart() && is_of_singles(cluster, primary) {
+    fn push(&mut self, unit: Unit, leaves: impl IntoIterator<Item = ResourceId>) {
+        self.owners.extend(leaves.into_iter().map(|leaf| (leaf, self.fleet.units.len())));
+        self.fleet.units.push(unit);
+    }
+
+    fn add_set(&mut self, set: &Set) {
+        let (run, cluster) = (self.run, self.cluster());
+        let (mut parts, mut indices) = (Vec::new(), Vec::new());
+        for (leaf, after) in set {
+            let mut scores = Vec::from_iter(cluster.nodes.ids().map(|node| run.own_score(*leaf, node)));
+            self.follow_others(*leaf, &mut scores);
+            // A part that can run nowhere is left to the scheduler, with all that need it. It comes to the same result.
+            let after: Option<Vec<usize>> = after.iter().map(|&first| indices[first]).collect();
+            let after = after.filter(|_| scores.iter().any(Option::is_some));
+            indices.push(after.is_some().then_some(parts.len()));
+            parts.extend(after.map(|after| self.part(*leaf, scores, &cluster[*leaf].active_on, after)));
+        }
+        if parts.is_empty() {
             return;
         }
-        let both_ways = colocation.keeps_apart().then_some((primary, dependent));
-        for (own, other) in [(dependent, primary)].into_iter().chain(both_ways) {
-            let mut outside = cluster.leaves(other);
-            outside
-                .retain(|&leaf| !owners.contains_key(&leaf) && primary_role.is_none_or(|role| cluster[leaf].next_role == role));
-            let nodes = BTreeSet::from_iter(outside.into_iter().filter_map(|leaf| cluster[leaf].assigned));
-            let partners = self.units_in(other, owners);
-            for at in self.units_in(own, owners) {
-                let unit = &mut self.units[at];
-                unit.partners.extend(&partners);
-                for (node, sum) in cluster.nodes.ids().zip(&mut unit.scores) {
-                    *sum = match (score == Score::INFINITY, nodes.contains(&node)) {
-                        (true, false) => None,
-                        (false, true) => sum.map(|sum| sum + score).filter(|sum| !sum.is_negative()),
-                        _ => *sum,
-                    };
+        let leaves = Vec::from_iter(parts.iter().map(|part| part.leaf));
+        let mut unit = self.unit(UnitKind::Single, parts);
+        let target = leaves.iter().find_map(|&leaf| cluster.migration_target(leaf));
+        let present = leaves.iter().find_map(|&leaf| cluster[leaf].active_on.first().copied());
+        for node in BTreeSet::from_iter(self.stored_nodes(&unit).chain(present).chain(target)) {
+            let mut home = self.home(&unit, &leaves, node);
+            if target == Some(node) {
+                (home.is_fixed, home.is_active, home.claim) = (true, true, Claim::Assigned);
+                home.has_part = leaves.iter().map(|&leaf| cluster.is_active(leaf)).collect();
+            }
+            unit.homes.push(home);
+        }
+        self.push(unit, leaves);
+    }
+
+    fn add_clone(&mut self, clone: ResourceId) {
+        let (run, cluster) = (self.run, self.cluster());
+        let instances = Vec::from_iter(cluster[clone].children.iter().map(|&instance| cluster.leaves(instance)));
+        let is_allowed = |leaf: ResourceId| cluster.nodes.ids().any(|node| run.score_if_available(leaf, node).is_some());
+        let is_wanted =
+            |leaves: &&Vec<ResourceId>| leaves.first().is_some_and(|&leaf| !cluster[leaf].removed && is_allowed(leaf));
+        let wanted = Vec::from_iter(instances.iter().filter(is_wanted));
+        let Some(&first) = wanted.first() else { return };
+        let mut parts = Vec::new();
+        for (index, &leaf) in first.iter().enumerate() {
+            let namesakes = Vec::from_iter(instances.iter().filter_map(|leaves| leaves.get(index).copied()));
+            if !namesakes.iter().any(|&leaf| !cluster[leaf].removed && is_allowed(leaf)) {
+                break;
+            }
+            let mut scores = Vec::from_iter(cluster.nodes.ids().map(|node| replica_score(run, &namesakes, node)));
+            self.follow_others(leaf, &mut scores);
+            if index == 0 {
+                for (node, score) in cluster.nodes.ids().zip(&mut scores) {
+                    let promotion = agent_score(run, leaf, node).filter(|_| cluster[clone].promotable).unwrap_or_default();
+                    *score = score.map(|score| score + promotion.max(Score::ZERO) + wishes_of_dependents(run, clone, node));
                 }
+            }
+            let homes = Vec::from_iter(namesakes.iter().flat_map(|&leaf| &cluster[leaf].active_on).copied());
+            parts.push(self.part(leaf, scores, &homes, Vec::from_iter(index.checked_sub(1))));
+        }
+        let (mut unit, rules) = (self.unit(UnitKind::Clone(clone), parts), cluster.replica_rules(clone));
+        let mut present = BTreeMap::from_iter(self.stored_nodes(&unit).map(|node| (node, first)));
+        for leaves in instances.iter().filter(|leaves| leaves.iter().any(|&leaf| cluster[leaf].removed) || is_wanted(leaves)) {
+            present.extend(leaves.iter().find_map(|&leaf| cluster[leaf].active_on.first()).map(|&node| (node, leaves)));
+        }
+        unit.homes = present.into_iter().map(|(node, leaves)| self.home(&unit, leaves, node)).collect();
+        let is_possible =
+            |&node: &NodeId| unit.parts[0].scores.on(node).is_some() || unit.home(node).is_some_and(|home| home.is_fixed);
+        unit.count = wanted.len().min(cluster.nodes.ids().filter(is_possible).count());
+        unit.min_available = rules.min_available.min(wanted.len());
+        if rebalance::moves_replica(cluster, first[0]) {
+            unit.min_available = unit.min_available.max(unit.count);
+        }
+        let most = rules.spread_max.unwrap_or(usize::MAX);
+        unit.spread = rules.spread_over.map(|attribute| Spread { partition: self.partition(attribute), most });
+        self.push(unit, cluster.leaves(clone));
+    }
+
+    /// A primitive that the scheduler places gets a reservation if it competes.
+    fn add_other(&mut self, leaf: ResourceId) {
+        let (cluster, node) = (self.cluster(), foreseen_node(self.run, leaf));
+        if !cluster.competes(leaf) {
+            node.into_iter().for_each(|node| self.fleet.other_loads[node.index()] += 1);
+            return;
+        }
+        let scores = cluster.nodes.ids().map(|other| (Some(other) == node).then_some(Score::ZERO)).collect();
+        let part = self.part(leaf, scores, node.as_slice(), Vec::new());
+        let mut unit = self.unit(UnitKind::Reserved, vec![part]);
+        unit.count = usize::from(node.is_some());
+        if let Some(node) = node {
+            let mut home = self.home(&unit, &[leaf], node);
+            home.is_fixed |= cluster.migration_target(leaf) == Some(node) || !cluster[node].is_available();
+            unit.homes.extend((home.has_part[0] || home.is_fixed).then_some(home));
+        }
+        self.push(unit, [leaf]);
+    }
+
+    fn stored_nodes(&self, unit: &Unit) -> impl Iterator<Item = NodeId> {
+        let stored = unit.parts.iter().filter_map(|part| self.stored.get(self.cluster()[part.leaf].xml_id.as_str())).flatten();
+        stored.filter(|(_, assignment)| assignment.claim.stays()).map(|&(node, _)| node)
+    }
+
+    /// `leaves` are those of the instance that may be active there, in the order of the parts.
+    fn home(&self, unit: &Unit, leaves: &[ResourceId], node: NodeId) -> Home {
+        let cluster = self.cluster();
+        let mut home = Home {
+            node,
+            claim: Claim::Assigned,
+            has_part: Vec::new(),
+            is_active: false,
+            is_healthy: true,
+            is_starting: false,
+            is_primary: false,
+            is_outdated: false,
+            has_grown: false,
+            is_fixed: false,
+        };
+        for &leaf in leaves.iter().take(unit.parts.len()) {
+            let resource = &cluster[leaf];
+            let is_active = resource.active_on.contains(&node);
+            let mut stored = self.stored.get(resource.xml_id.as_str()).into_iter().flatten();
+            let stored =
+                stored.find(|(at, stored)| *at == node && (is_active || stored.claim.stays())).map(|&(_, stored)| stored);
+            if let Some(stored) = stored {
+                home.claim = home.claim.max(stored.claim);
+                home.has_grown |= stored.claim.stays() && !stored.covers(cluster, leaf);
+            }
+            home.has_part.push(is_active || stored.is_some());
+            if is_active {
+                let is_stopping = resource.pending.as_ref().is_some_and(|pending| pending.task == Task::Stop);
+                home.is_active = true;
+                home.is_healthy &= cluster.healthy_node(leaf) == Some(node) && !is_stopping;
+                home.is_starting |= resource.start_pending;
+                home.is_primary |= resource.role == Role::Promoted;
+                home.is_outdated |= self.run.history.outdated.contains(&leaf);
+                home.is_fixed |= !resource.managed || resource.blocked;
+            }
+        }
+        home.is_healthy &= home.is_active;
+        home
+    }
+
+    /// A colocation with a resource outside of the unit is a score on that resource's nodes.
+    fn follow_others(&self, leaf: ResourceId, scores: &mut Row) {
+        let (run, cluster) = (self.run, self.cluster());
+        let is_single = cluster.is_single(leaf);
+        for colocation in cluster.ancestry(leaf).flat_map(|own| &cluster[own].this_with).map(|&id| &cluster[id]) {
+            let is_inside = if is_single {
+                !cluster[colocation.primary].is_clone()
+            } else {
+                cluster.top_of(colocation.primary) == cluster.top_of(leaf)
+            };
+            if is_inside || colocation.keeps_domains_apart() || colocation.dependent_role.is_some() {
+                continue;
+            }
+            let mut primaries = cluster.leaves(colocation.primary);
+            primaries.retain(|&other| colocation.primary_role.is_none_or(|role| cluster[other].next_role == role));
+            let domain = |node| cluster.domain_of(node, &colocation.attribute);
+            let domains = BTreeSet::from_iter(primaries.into_iter().filter_map(|other| foreseen_node(run, other)).map(domain));
+            for (node, score) in cluster.nodes.ids().zip(scores.iter_mut()) {
+                *score = match (colocation.score == Score::INFINITY, domains.contains(&domain(node))) {
+                    (true, false) => None,
+                    (false, true) => score.map(|score| score + colocation.score).filter(|score| !score.is_negative()),
+                    _ => *score,
+                };
             }
         }
     }
 
-    fn add_orders(&mut self, run: &SchedulerState<'_>, owners: &BTreeMap<ResourceId, usize>) {
+    fn partition(&mut self, attribute: &'c str) -> usize {
+        if let Some(known) = self.fleet.partitions.iter().position(|partition| partition.attribute == attribute) {
+            return known;
+        }
+        let (mut numbers, mut domains) = (BTreeMap::new(), Vec::new());
+        for node in self.cluster().nodes.ids() {
+            let next = numbers.len();
+            domains.push(*numbers.entry(self.cluster().domain_of(node, attribute)).or_insert(next));
+        }
+        self.fleet.partitions.push(Partition { attribute, domains });
+        self.fleet.partitions.len() - 1
+    }
+
+    fn units_in(&self, resource: ResourceId) -> BTreeSet<usize> {
+        self.cluster().leaves(resource).iter().filter_map(|leaf| self.owners.get(leaf).copied()).collect()
+    }
+
+    fn add_partners(&mut self) {
+        let constraints = self.run.cib.section("constraints").into_iter().flat_map(|all| all.children_named("rsc_colocation"));
+        // The resources of a set are equals. Only a constraint between two of them, about their nodes, has a direction.
+        let directed = BTreeSet::from_iter(constraints.filter(|at| at.attr("with-rsc").is_some()).filter_map(|at| at.id()));
+        let (mut pairs, mut precedence) = (Vec::new(), DiGraphMap::<usize, (), FxBuildHasher>::default());
+        for (_, colocation) in self.cluster().colocations.iter().filter(|(_, colocation)| colocation.keeps_domains_apart()) {
+            let partition = self.partition(&colocation.attribute);
+            let has_direction = colocation.keeps_apart() && directed.contains(colocation.id.as_str());
+            for dependent in self.units_in(colocation.dependent) {
+                for primary in self.units_in(colocation.primary).into_iter().filter(|&primary| primary != dependent) {
+                    let yields = has_direction && self.fleet.units[dependent].priority <= self.fleet.units[primary].priority;
+                    pairs.push((primary, Partner { unit: dependent, partition, yields }));
+                    if yields {
+                        precedence.add_edge(primary, dependent, ());
+                    }
+                }
+            }
+        }
+        // Units that yield to each other in a circle would take one node from each other for ever.
+        let circles = kosaraju_scc(&precedence).into_iter().enumerate();
+        let circles = BTreeMap::from_iter(circles.flat_map(|(number, units)| units.into_iter().map(move |unit| (unit, number))));
+        for (primary, partner) in pairs {
+            let yields = partner.yields && circles.get(&primary) != circles.get(&partner.unit);
+            self.fleet.units[primary].partners.push(Partner { yields, ..partner });
+            self.fleet.units[partner.unit].partners.push(Partner { unit: primary, yields: false, ..partner });
+        }
+    }
+
+    fn add_orders(&mut self) {
+        let run = self.run;
         for ordering in run.plan.orderings.iter().filter(|ordering| ordering.kinds.contains(OrderingKinds::FIRST_IMPLIES_THEN)) {
             let Side::Key(first, key) = ordering.first else { continue };
             let then = match ordering.then {
                 Side::Key(then, _) => Some(then),
                 Side::Action(action) => run[action].resource,
             };
-            let later = then.map(|then| self.units_in(then, owners)).unwrap_or_default();
-            if key != ActionKey::once(Task::Stop) {
-                self.units_in(first, owners).difference(&later).for_each(|&at| self.units[at].is_ordered_first = true);
+            if key != ActionKey::once(Task::Stop) && then.is_none_or(|then| run.cluster.top_of(then) != run.cluster.top_of(first))
+            {
+                let later = then.map(|then| self.units_in(then)).unwrap_or_default();
+                for &unit in self.units_in(first).difference(&later) {
+                    self.fleet.units[unit].is_ordered_first = true;
+                }
             }
         }
     }
 }
 
-impl Unit {
-    /// None if its parts are not together, or if the scheduler has a reason for their node that the scores don't show.
-    fn of(run: &SchedulerState<'_>, leaves: Vec<ResourceId>, capacities: &[&str]) -> Option<Self> {
-        let cluster = &run.cluster;
-        let is_stopping = |&leaf: &ResourceId| cluster[leaf].pending.as_ref().is_some_and(|pending| pending.task == Task::Stop);
-        let homes = BTreeSet::from_iter(leaves.iter().filter_map(|&leaf| cluster.healthy_node(leaf)));
-        let planned = BTreeSet::from_iter(leaves.iter().filter_map(|&leaf| cluster[leaf].assigned));
-        let score = |node| leaves.iter().try_fold(Score::ZERO, |sum, &leaf| Some(sum + run.own_score(leaf, node)?));
-        let is_understood = |&leaf: &ResourceId| cluster[leaf].assigned.is_none_or(|node| run.own_score(leaf, node).is_some());
-        let active = leaves.iter().filter(|&&leaf| cluster.is_active(leaf));
-        let is_alone = |leaf: ResourceId| cluster[leaf].parent.is_none_or(|group| cluster[group].children.len() == 1);
-        (homes.len() <= 1 && planned.len() <= 1 && leaves.iter().all(is_understood)).then(|| Self {
-            needs: needs_of(cluster, &leaves, capacities),
-            scores: cluster.nodes.ids().map(score).collect(),
-            stickiness: active.fold(Score::ZERO, |sum, &leaf| sum + cluster[leaf].stickiness.max(Score::ZERO)),
-            priority: leaves.iter().map(|&leaf| priority(cluster, leaf)).max().unwrap_or(0),
-            home: homes.first().copied().filter(|_| !leaves.iter().any(is_stopping)),
-            planned: planned.first().copied(),
-            // The order of a group may turn the migrations of its members into restarts.
-            migrates: leaves.iter().all(|&leaf| cluster[leaf].may_migrate && is_alone(leaf)),
-            is_starting: leaves.iter().any(|&leaf| cluster[leaf].start_pending),
-            is_ordered_first: false,
-            partners: Vec::new(),
-            leaves: leaves.clone(),
-        })
-    }
+/// The score on a node of a primitive in a clone. The scheduler gives no stickiness to an instance beyond `clone-max`, and its choice of
+/// that instance is arbitrary.
+fn replica_score(run: &SchedulerState<'_>, namesakes: &[ResourceId], node: NodeId) -> Option<Score> {
+    let best = namesakes.iter().filter(|&&leaf| !run[leaf].removed).filter_map(|&leaf| run.own_score(leaf, node)).max()?;
+    let surplus = namesakes.iter().find(|&&leaf| run[leaf].removed && run[leaf].active_on.contains(&node));
+    Some(surplus.map_or(best, |&leaf| best + run[leaf].stickiness.max(Score::ZERO)))
+}
 
-    pub fn is_free_to_move(&self) -> bool {
-        !self.is_starting && !self.is_ordered_first
-    }
-
-    pub fn score(&self, node: NodeId) -> Option<Score> {
-        self.scores[node.index()]
-    }
-
-    /// Whether the scheduler moves it because it prefers the other node.
-    pub fn wants_to_move(&self) -> bool {
-        self.home.zip(self.planned).is_some_and(|(home, planned)| self.score(planned) > self.score(home))
-    }
-
-    /// A node with a lower score would go against one of its preferences.
-    pub fn least_score(&self) -> Score {
-        match self.home.filter(|_| !self.wants_to_move()).and_then(|home| self.score(home)) {
-            Some(score) if score == Score::INFINITY => score,
-            Some(score) => Score::new(i64::from(score.value()) - i64::from(self.stickiness.value())),
-            None => self.planned.and_then(|node| self.score(node)).unwrap_or_default(),
+/// How much the resources that must run with a clone prefer a node, apart from their stickiness.
+pub(super) fn wishes_of_dependents(run: &SchedulerState<'_>, clone: ResourceId, node: NodeId) -> Score {
+    let mut sum = Score::ZERO;
+    for colocation in run[clone].with_this.iter().map(|&id| &run[id]).filter(|at| at.score == Score::INFINITY) {
+        let Some(&leaf) = run.cluster.leaves(colocation.dependent).first() else { continue };
+        let mut score = run.own_score(leaf, node).unwrap_or_default();
+        if run[leaf].active_on == [node] && (score != Score::INFINITY || run[leaf].stickiness == Score::INFINITY) {
+            score = Score::new(i64::from(score.value()) - i64::from(run[leaf].stickiness.value().max(0)));
         }
+        sum = sum + score.max(Score::ZERO);
     }
-}
-
-fn needs_of(cluster: &Cluster, leaves: &[ResourceId], capacities: &[&str]) -> Vec<i64> {
-    let all = || leaves.iter().flat_map(|&leaf| cluster.needs(leaf));
-    capacities.iter().map(|&capacity| all().filter(|&(name, _)| name == capacity).map(|(_, need)| need).sum()).collect()
-}
-
-fn is_of_singles(cluster: &Cluster, resource: ResourceId) -> bool {
-    cluster.leaves(resource).into_iter().all(|leaf| cluster.is_single(leaf))
-}
-
-/// The single primitives that have a node, or could have one if there were room.
-fn wanted_leaves(run: &SchedulerState<'_>, given_up: &BTreeSet<ResourceId>) -> BTreeSet<ResourceId> {
-    let cluster = &run.cluster;
-    let mut wanted = BTreeSet::from_iter(cluster.resources.ids().filter(|&id| cluster.is_single(id)));
-    let is_hopeless =
-        |leaf: &ResourceId| given_up.contains(leaf) || cluster.nodes.ids().all(|node| run.own_score(*leaf, node).is_none());
-    let mut open = Vec::from_iter(wanted.iter().copied().filter(is_hopeless));
-    while let Some(leaf) = open.pop() {
-        if cluster[leaf].assigned.is_none() && wanted.remove(&leaf) {
-            let colocations = cluster.ancestry(leaf).flat_map(|own| &cluster[own].with_this).map(|&id| &cluster[id]);
-            open.extend(colocations.filter(|at| at.keeps_together()).flat_map(|at| cluster.leaves(at.dependent)));
-        }
-    }
-    wanted
-}
-
-/// The sets of primitives that must share a node, without those that have anything which the model lacks.
-fn modelled_sets(cluster: &Cluster, wanted: &BTreeSet<ResourceId>) -> Vec<Vec<ResourceId>> {
-    let is_ordinary = |leaf: ResourceId| {
-        let resource = &cluster[leaf];
-        resource.managed
-            && !resource.blocked
-            && resource.active_on.len() <= 1
-            && resource.launcher.is_none()
-            && resource.launched.is_empty()
-            && cluster.migration_target(leaf).is_none()
-    };
-    let mut left_alone = BTreeSet::from_iter(wanted.iter().copied().filter(|&leaf| !is_ordinary(leaf)));
-    let mut joined = UnionFind::new(cluster.resources.len());
-    for (_, colocation) in cluster.colocations.iter().filter(|(_, colocation)| !colocation.keeps_apart()) {
-        let ends = [colocation.dependent, colocation.primary];
-        let leaves = Vec::from_iter(ends.into_iter().flat_map(|end| cluster.leaves(end)).filter(|leaf| wanted.contains(leaf)));
-        let follows_clone =
-            cluster[colocation.primary].is_clone() && colocation.attribute == "#uname" && colocation.dependent_role.is_none();
-        if colocation.keeps_together() && ends.into_iter().all(|end| is_of_singles(cluster, end)) {
-            leaves.windows(2).for_each(|pair| _ = joined.union(pair[0].index(), pair[1].index()));
-        } else if !follows_clone {
-            left_alone.extend(leaves);
-        }
-    }
-    let mut sets: BTreeMap<usize, Vec<ResourceId>> = BTreeMap::new();
-    wanted.iter().for_each(|&leaf| sets.entry(joined.find_mut(leaf.index())).or_default().push(leaf));
-    sets.into_values().filter(|leaves| !leaves.iter().any(|leaf| left_alone.contains(leaf))).collect()
+    sum
 }

@@ -176,8 +176,12 @@ impl ExplainContext<'_, '_> {
     pub(super) fn location(&self, location: &Location, score: Score, node: NodeId) -> LocationNote {
         let (id, precaution) = (location.id.as_str(), location.precaution);
         let Some(constraint) = self.constraint(id) else {
-            let pin =
-                self.run.precautions.pins.get(&self.run[location.resource].id).filter(|_| precaution == Some(BanReason::Pinned));
+            let pin = self
+                .run
+                .precautions
+                .pins
+                .get(&self.run[location.resource].xml_id)
+                .filter(|_| precaution == Some(BanReason::Pinned));
             return LocationNote {
                 id: id.to_owned(),
                 score,

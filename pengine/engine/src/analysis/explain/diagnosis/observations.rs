@@ -10,8 +10,9 @@ use crate::analysis::fencing::{callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
 use crate::analysis::redundancy::{Fitness, Redundancy};
+use crate::analysis::wanted::ReplicaIssue;
 use crate::cib::{ConfiguredResource, ElementRef, NoQuorumPolicy};
-use crate::model::{Cluster, NodeId, ResourceId, Role};
+use crate::model::{Cluster, NodeId, Pin, PinReason, ResourceId, Role};
 use crate::read::history::matching::base_name;
 
 /// Something that no decision of the scheduler tells, and that may be the real cause.
@@ -21,6 +22,10 @@ pub(crate) enum Observation {
     NoCoordinator,
     /// The resource would run if others were placed differently.
     Avoidable(AvoidableLoss),
+    /// The placer has chosen the nodes of a clone.
+    Replicas { resource: String, pin: Pin },
+    /// Replicas are missing, or wait for their minimum.
+    ReplicaIssue(ReplicaIssue),
     /// The configuration relies on a watchdog that isn't there.
     NoWatchdog,
     /// There is no quorum, although corosync could grant it. These nodes have not been there since the cluster began.
@@ -89,6 +94,11 @@ impl ExplainContext<'_, '_> {
             cluster.leaves(resource).into_iter().filter(|&leaf| cluster[leaf].assigned.is_none()).map(|leaf| &cluster[leaf].id),
         );
         found.extend(self.schedule.avoidable_loss(&down).map(Observation::Avoidable));
+        let top = cluster.top_of(resource);
+        if cluster.replica_rules(top).has_any() {
+            found.extend(ReplicaIssue::of(self.run, top).into_iter().map(Observation::ReplicaIssue));
+        }
+        found.extend(self.placed_replicas(top));
         if cluster[resource].fencing_device {
             let is_stopped = !cluster.is_active(resource);
             found.extend(
@@ -101,6 +111,13 @@ impl ExplainContext<'_, '_> {
             distinct.extend((!distinct.contains(&observation)).then_some(observation));
         }
         distinct
+    }
+
+    fn placed_replicas(&self, top: ResourceId) -> Option<Observation> {
+        let clone = Some(&self.run[top]).filter(|resource| resource.is_clone())?;
+        let pin = self.run.precautions.pins.get(&clone.id).filter(|pin| pin.reason != PinReason::Stays)?;
+        let resource = self.run[*clone.children.first()?].xml_id.clone();
+        Some(Observation::Replicas { resource, pin: pin.clone() })
     }
 
     /// The observations about a node, which has these causes.

@@ -14,6 +14,8 @@ pub enum Tool {
     Pcs,
     /// `crm`, for Pacemaker.
     Crm,
+    /// A program that embeds the controller. It has no command line, so remedies are described, or named as changes.
+    Library,
 }
 
 impl Tool {

@@ -6,7 +6,7 @@ pub mod rule;
 use std::collections::BTreeSet;
 
 use crate::cib::{IdScope, Score};
-use crate::model::{BanReason, Discovery, Location, NodeId, Problem, ResourceId, Role, SchedulerState, add_location};
+use crate::model::{BanReason, Discovery, Location, LocationId, NodeId, Problem, ResourceId, Role, SchedulerState, add_location};
 use crate::read::constraints::expand::{ConstraintEnd, EndTarget, Sets};
 use crate::read::constraints::location::rule::Rule;
 use crate::read::constraints::{Constraint, expand, parse_score, role_filter};
@@ -63,21 +63,31 @@ pub fn add_precautions(run: &mut SchedulerState<'_>) {
             }
         }
     }
-    for resource in run.cluster.resources.ids() {
-        let Some(pin) = run.precautions.pins.get(&run[resource].id) else { continue };
-        let others = run.cluster.node_order.iter().copied().filter(|&node| !pin.nodes.contains(&run[node].name));
-        // A remote node may still become available while its connection is placed.
-        let others = Vec::from_iter(others.filter(|&node| run[node].is_available() || run[node].is_remote_kind()));
-        add_precaution(run, BanReason::Pinned, resource, &others);
-    }
     let absent: Vec<NodeId> = run.precautions.absent_remotes.iter().filter_map(|name| run.cluster.node_named(name)).collect();
     if !absent.is_empty() {
         absent.iter().for_each(|&node| run[node].probes = false);
-        run.cluster.top.clone().into_iter().for_each(|resource| add_precaution(run, BanReason::AbsentRemote, resource, &absent));
+        run.cluster
+            .top
+            .clone()
+            .into_iter()
+            .for_each(|resource| _ = add_precaution(run, BanReason::AbsentRemote, resource, &absent));
     }
 }
 
-fn add_precaution(run: &mut SchedulerState<'_>, reason: BanReason, resource: ResourceId, nodes: &[NodeId]) {
+/// Adds the bans of the pins. The caller applies them.
+pub fn add_pins(run: &mut SchedulerState<'_>) -> Vec<LocationId> {
+    let mut added = Vec::new();
+    for resource in run.cluster.resources.ids() {
+        let Some(pin) = run.precautions.pins.get(&run[resource].xml_id) else { continue };
+        let others = run.cluster.node_order.iter().copied().filter(|&node| !pin.nodes.contains(&run[node].name));
+        // A remote node may still become available while its connection is placed.
+        let others = Vec::from_iter(others.filter(|&node| run[node].is_available() || run[node].is_remote_kind()));
+        added.push(add_precaution(run, BanReason::Pinned, resource, &others));
+    }
+    added
+}
+
+fn add_precaution(run: &mut SchedulerState<'_>, reason: BanReason, resource: ResourceId, nodes: &[NodeId]) -> LocationId {
     let ban = Location {
         id: reason.label().to_owned(),
         resource,
@@ -87,7 +97,7 @@ fn add_precaution(run: &mut SchedulerState<'_>, reason: BanReason, resource: Res
         is_health: false,
         precaution: Some(reason),
     };
-    add_location(run, ban);
+    add_location(run, ban)
 }
 
 fn add_locations_of_sets<'c>(run: &mut SchedulerState<'c>, constraint: Constraint<'c>, sets: &Sets<'c>) {

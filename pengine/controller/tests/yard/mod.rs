@@ -1,0 +1,8 @@
+//! An orchestrator of many tenants' services on simulated hosts, with a judge that sees only these hosts.
+
+mod hosts;
+mod judge;
+mod life;
+mod replicas;
+mod room;
+mod services;

@@ -1,0 +1,180 @@
+//! Gives the choices in a ledger to the scheduler, as bans from all other nodes, and says why each was made.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::fleet::{Unit, UnitKind};
+use super::ledger::Ledger;
+use super::modelling::foreseen_node;
+use super::{primaries, rolling};
+use crate::model::{Cluster, NodeId, Pin, PinReason, Precautions, ResourceId, SchedulerState};
+
+/// The precautions of a run, with all that the placer adds.
+pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Precautions {
+    let mut precautions = run.precautions.clone();
+    rolling::hold_replicas(ledger, run, &mut precautions);
+    rolling::hold_for_promotions(ledger, &mut precautions);
+    precautions.next_primaries = primaries::choose(ledger);
+    let keeps_room = !ledger.promoting.is_empty() || ledger.fleet.units.iter().any(|unit| unit.kind == UnitKind::Reserved);
+    for (at, unit) in ledger.fleet.units.iter().enumerate().filter(|(_, unit)| unit.kind != UnitKind::Reserved) {
+        // Where only room is missing, the scheduler finds that, too, and its reason has the amounts.
+        let lacks_only_room = unit.kind == UnitKind::Single && unit.partners.is_empty() && !keeps_room;
+        if !(lacks_only_room && ledger.nodes_of(at).next().is_none() && !unit.homes.iter().any(|home| home.is_active)) {
+            pin_unit(ledger, at, &mut precautions);
+        }
+    }
+    limit_others(ledger, &mut precautions);
+    precautions
+}
+
+fn names(cluster: &Cluster, nodes: impl IntoIterator<Item = NodeId>) -> Vec<String> {
+    Vec::from_iter(BTreeSet::from_iter(nodes.into_iter().map(|node| cluster[node].name.clone())))
+}
+
+fn pin_unit(ledger: &Ledger<'_>, at: usize, precautions: &mut Precautions) {
+    let (cluster, unit, reason) = (ledger.fleet.cluster, &ledger.fleet.units[at], reason(ledger, at));
+    let first = &cluster[unit.parts[0].leaf].xml_id;
+    let is_held = |&node: &NodeId| precautions.keeps_leaving_replica(first, &cluster[node].name);
+    let held = Vec::from_iter(unit.homes.iter().map(|home| home.node).filter(is_held));
+    let is_now = |&node: &NodeId| !ledger.promoting.contains_key(&at) || unit.is_active_on(node);
+    let all = names(cluster, ledger.nodes_of(at).filter(is_now).chain(held.iter().copied()));
+    for (index, part) in unit.parts.iter().enumerate() {
+        let instances = ledger.of_unit(at).filter(|&instance| !ledger.get(instance).left_out.contains(&index));
+        let (now, later): (Vec<NodeId>, Vec<NodeId>) = instances.filter_map(|instance| ledger.node(instance)).partition(is_now);
+        let nodes = names(cluster, now.into_iter().chain(held.iter().copied()));
+        if !later.is_empty() {
+            precautions.later_starts.insert(cluster[part.leaf].xml_id.clone(), names(cluster, later).into_iter().collect());
+        }
+        if unit.kind == UnitKind::Single || nodes != all {
+            let reason = match cluster.migration_target(part.leaf) {
+                Some(_) => PinReason::Migrating,
+                None if nodes == all => reason.clone(),
+                None => PinReason::NoRoom,
+            };
+            precautions.pins.insert(cluster[part.leaf].xml_id.clone(), Pin { nodes, reason });
+        }
+    }
+    if let UnitKind::Clone(clone) = unit.kind {
+        // With an instance for each node concerned, none is beyond `clone-max`. The scheduler would stop that one wherever it is.
+        let active = cluster[clone].children.iter().filter(|&&instance| cluster.is_active(instance)).count();
+        let needed = u32::try_from(active.max(all.len())).unwrap_or(u32::MAX);
+        if cluster[clone].clone_config().is_some_and(|config| config.max < needed) {
+            precautions.instance_counts.insert(cluster[clone].id.clone(), needed);
+        }
+        precautions.pins.insert(cluster[clone].id.clone(), Pin { nodes: all, reason });
+    }
+}
+
+/// Keeps the primitives that the scheduler places off the nodes where they would take room from others, or meet a partner.
+fn limit_others(ledger: &Ledger<'_>, precautions: &mut Precautions) {
+    let cluster = ledger.fleet.cluster;
+    let mut open: BTreeMap<&str, BTreeSet<NodeId>> = BTreeMap::new();
+    for (at, unit) in ledger.fleet.units.iter().enumerate().filter(|(_, unit)| unit.kind == UnitKind::Reserved) {
+        let leaf = unit.parts[0].leaf;
+        if let Some(target) =
+            cluster.migration_target(leaf).filter(|&target| cluster[leaf].assigned == Some(target) && cluster.is_single(leaf))
+        {
+            precautions
+                .pins
+                .insert(cluster[leaf].xml_id.clone(), Pin { nodes: names(cluster, [target]), reason: PinReason::Migrating });
+        } else if cluster[leaf].managed && cluster.bundle_of(leaf).is_none() {
+            // The scheduler settles the conflicts among its own resources. But it can overcommit a node with resources that prefer to be
+            // together, so one whose reservation has failed may take only what is free.
+            let has_failed = ledger.of_unit(at).any(|instance| ledger.node(instance).is_none());
+            // Without a reservation, it must not drag a healthy resource off its node. That would return with the next decision.
+            let is_stranded = ledger.nodes_of(at).next().is_none() && follows_staying_resource(cluster, leaf);
+            let is_pinned = |&instance: &usize| ledger.unit(instance).kind != UnitKind::Reserved;
+            let is_open = |&node: &NodeId| {
+                let others = Vec::from_iter(ledger.guests(node).filter(|guest| !has_failed && !is_pinned(guest)));
+                !is_stranded
+                    && ledger.has_room(&unit.parts[0].needs, node, &others)
+                    && !ledger.rivals(at, node).any(|rival| is_pinned(&rival))
+            };
+            open.entry(&cluster[leaf].xml_id).or_default().extend(cluster.nodes.ids().filter(is_open).chain(ledger.nodes_of(at)));
+        }
+    }
+    for (id, nodes) in open.into_iter().filter(|(_, nodes)| nodes.len() < cluster.nodes.len()) {
+        precautions.pins.entry(id.to_owned()).or_insert_with(|| Pin { nodes: names(cluster, nodes), reason: PinReason::Limited });
+    }
+}
+
+/// Whether a primitive must run with a single one that can stay on its node.
+fn follows_staying_resource(cluster: &Cluster, leaf: ResourceId) -> bool {
+    let colocations = cluster.ancestry(leaf).flat_map(|own| &cluster[own].this_with).map(|&id| &cluster[id]);
+    let mut primaries = colocations.filter(|at| at.keeps_together()).flat_map(|at| cluster.leaves(at.primary));
+    primaries
+        .any(|other| cluster.is_single(other) && cluster.healthy_node(other).is_some_and(|node| cluster[node].is_available()))
+}
+
+/// Whether a run has the result that these precautions ask for.
+pub(super) fn are_met(precautions: &Precautions, run: &SchedulerState<'_>) -> bool {
+    let cluster = &run.cluster;
+    let mut assigned: BTreeMap<&str, BTreeSet<&String>> = BTreeMap::new();
+    for (leaf, node) in cluster.resources.iter().filter_map(|(leaf, resource)| Some((leaf, resource.assigned?))) {
+        assigned.entry(&cluster[leaf].xml_id).or_default().insert(&cluster[node].name);
+    }
+    let is_met = |leaf: ResourceId| {
+        let Some(pin) =
+            precautions.pins.get(&cluster[leaf].xml_id).or_else(|| precautions.pins.get(&cluster[cluster.top_of(leaf)].id))
+        else {
+            return true;
+        };
+        let mut nodes = assigned.get(cluster[leaf].xml_id.as_str()).into_iter().flatten().copied();
+        if pin.reason == PinReason::Limited { nodes.all(|node| pin.nodes.contains(node)) } else { nodes.eq(&pin.nodes) }
+    };
+    // A reservation may keep a primitive on the node that the run has taken from it.
+    let is_as_foreseen = |leaf: ResourceId| !cluster.competes(leaf) || foreseen_node(run, leaf) == cluster[leaf].assigned;
+    precautions.held_replicas.is_empty()
+        && precautions.instance_counts.is_empty()
+        && precautions.next_primaries.is_empty()
+        && cluster.resources.ids().filter(|&leaf| cluster[leaf].is_primitive()).all(|leaf| is_met(leaf) && is_as_foreseen(leaf))
+}
+
+fn reason(ledger: &Ledger<'_>, at: usize) -> PinReason {
+    let unit = &ledger.fleet.units[at];
+    if ledger.promoting.contains_key(&at) {
+        return PinReason::PromotionFirst;
+    }
+    if let Some(reason) = ledger.reasons.get(&at).cloned().or_else(|| reason_to_leave(ledger, at, unit)) {
+        return reason;
+    }
+    let attribute = || unit.spread.map(|spread| ledger.fleet.partitions[spread.partition].attribute.to_owned());
+    if let Some(waiting) = ledger.of_unit(at).find(|&instance| ledger.node(instance).is_none()) {
+        let mut free = ledger
+            .fleet
+            .nodes
+            .iter()
+            .filter(|&&node| ledger.score(waiting, node).is_some() && ledger.instance_on(at, node).is_none());
+        let limit = unit.spread.map(|spread| spread.most).filter(|&most| free.all(|&node| ledger.crowd(waiting, node) >= most));
+        return attribute().zip(limit).map_or(PinReason::NoRoom, |(attribute, most)| PinReason::SpreadLimit { attribute, most });
+    }
+    if ledger.of_unit(at).all(|instance| ledger.is_active(instance)) {
+        return PinReason::Stays;
+    }
+    attribute().map_or(PinReason::Fits, PinReason::Spread)
+}
+
+/// Why a healthy instance leaves a node that it is allowed on, unless it prefers another one or its clone has shrunk.
+fn reason_to_leave(ledger: &Ledger<'_>, at: usize, unit: &Unit) -> Option<PinReason> {
+    let is_left = |node: NodeId| unit.parts[0].scores.on(node).is_some() && ledger.instance_on(at, node).is_none();
+    let home = unit.homes.iter().find(|home| home.is_healthy && is_left(home.node))?;
+    let replacement = ledger.of_unit(at).find(|&instance| !ledger.is_active(instance))?;
+    if home.has_grown {
+        return Some(PinReason::Outgrown(ledger.fleet.cluster[home.node].name.clone()));
+    }
+    let has_node = ledger.node(replacement).is_some();
+    if ledger.node(replacement).is_some_and(|node| ledger.score(replacement, node) > ledger.score(replacement, home.node)) {
+        return None;
+    }
+    let arrivals = ledger.guests(home.node).chain(ledger.rivals(at, home.node)).filter(|&other| !ledger.is_active(other));
+    let winner = arrivals.max_by_key(|&other| (ledger.unit(other).priority, ledger.size(other)))?;
+    let name = ledger.fleet.name(ledger.get(winner).unit).to_owned();
+    Some(if ledger.unit(winner).priority > unit.priority && !(has_node && ledger.fleet.makes_room) {
+        PinReason::Preempted(name)
+    } else if unit.partners.iter().any(|partner| partner.unit == ledger.get(winner).unit)
+        && !(has_node && ledger.fleet.makes_room)
+    {
+        PinReason::Yields(name)
+    } else {
+        PinReason::MakesRoom(name)
+    })
+}
