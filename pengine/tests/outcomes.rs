@@ -221,7 +221,7 @@ fn mistyped_counts_amounts_and_domains_are_found() {
     let mistakes = [
         (REPLICAS.replace("min-available=2", "min-available=50%"), "write a number of replicas, at least 0"),
         (REPLICAS.replace("min-available=2", "spread-max=0"), "write a number of replicas, at least 1"),
-        (format!("{REPLICAS}property admission=domain:zoen"), "no node has the attribute 'zoen'"),
+        (REPLICAS.replace("property", "property admission=domain:zoen"), "no node has the attribute 'zoen'"),
         (format!("{REPLICAS}primitive x Dummy utilization memory=1T"), "'1T' is not an amount of memory"),
     ];
     for (text, message) in mistakes {

@@ -16,7 +16,13 @@ pub struct Judge {
     pub affected: BTreeSet<String>,
     /// Healthy instances that were stopped in this episode without such a reason, with their hosts.
     pub bystanders: Vec<(String, String)>,
+    /// There was room for all when one of them was stopped. Nobody can foresee the room that a later event brings.
+    pub had_room: bool,
     pub started: Vec<String>,
+    /// The highest priority that has asked for room in this episode.
+    pub highest_claim: Option<i32>,
+    /// The hosts at the beginning of the episode.
+    pub before: Hosts,
     /// The episode is one drain or one update in a fleet with equal priorities.
     pub is_planned: bool,
     pub found: Vec<(&'static str, String)>,
@@ -101,6 +107,7 @@ impl Judge {
                 harms.extend(before.is_some_and(|(id, wanted)| phase(&id) != Some(wanted)).then_some("order broken"));
                 harms.extend(self.drained.contains(host).then_some("start on a drained host"));
                 self.started.push(resource.to_owned());
+                self.highest_claim = self.highest_claim.max(Some(service.priority));
             }
             Work::Promote { .. } => {
                 harms.extend(hosts.values().any(|at| at.procs.get(resource) == Some(&Phase::Primary)).then_some("two primaries"));
@@ -110,6 +117,7 @@ impl Judge {
                     self.started.iter().any(|id| id == resource) && !self.bystanders.iter().any(|(id, _)| service_of(id) == name);
                 if !self.touched.contains(name) && !self.affected.contains(host) && !(is_new && service.copies() == 1) {
                     self.bystanders.push((resource.to_owned(), host.to_owned()));
+                    self.had_room |= self.fits_without_moves(&self.before, hosts);
                 }
                 let is_planned = self.is_planned && phase(resource) != Some(Phase::Starting);
                 let is_short = places(hosts, resource).len() < service.copies() as usize;
@@ -138,7 +146,8 @@ impl Judge {
     }
 
     /// Looks at the settled end of an episode.
-    pub fn close(&mut self, before: &Hosts, hosts: &Hosts) {
+    pub fn close(&mut self, hosts: &Hosts) {
+        let before = &std::mem::take(&mut self.before);
         let missing = self.missing(hosts);
         let (mut found, mut outgrown) = (Vec::new(), BTreeSet::new());
         for id in &missing {
@@ -178,8 +187,9 @@ impl Judge {
         self.bystanders.retain(|(id, host)| before[host].procs.contains_key(id));
         let fits = !self.bystanders.is_empty() && self.fits_without_moves(before, hosts);
         for (id, host) in &self.bystanders {
-            let is_outranked = self.started.iter().any(|other| self.priority(other) > self.priority(id));
+            let is_outranked = self.highest_claim > Some(self.priority(id));
             let harm = match (fits, places(hosts, id).len() < places(before, id).len() && missing.contains(id), is_outranked) {
+                (true, _, true) if !self.had_room => "(bystander gave way before the room came)",
                 (true, true, _) => "bystander left down, with room for all",
                 (true, false, _) => "bystander restarted, with room for all",
                 (false, true, false) => "bystander left down for no higher priority",
@@ -193,5 +203,6 @@ impl Judge {
         self.affected = &self.drained | &outgrown;
         self.bystanders.clear();
         self.started.clear();
+        (self.had_room, self.highest_claim) = (false, None);
     }
 }

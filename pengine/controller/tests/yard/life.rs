@@ -11,7 +11,7 @@ use pengine::transition::Work;
 use pengine_controller::{Change, Controller, Outcome, Status};
 use pengine_testing::sample;
 
-use super::hosts::{Hosts, Sim};
+use super::hosts::Sim;
 use super::judge::Judge;
 use super::services::{self, CPU, MEM, Service, Shape};
 
@@ -52,8 +52,6 @@ struct Life {
     predicted_loss: Option<BTreeMap<String, usize>>,
     removed: Vec<String>,
     to_clean: Vec<String>,
-    /// The hosts at the beginning of the episode.
-    before: Hosts,
 }
 
 impl Life {
@@ -153,6 +151,8 @@ impl Life {
             }
             15 => {
                 service.mem = [4, 8, 16, 32, 48][self.rng.usize(..5)];
+                // It may get its room without a start.
+                self.judge.highest_claim = self.judge.highest_claim.max(Some(service.priority));
                 let (mem, parts) = (service.mem, Config::builder());
                 self.revise(service, Change::update(mains.iter().fold(parts, |parts, id| parts.set_need(id, "mem", mem))), true);
                 format!("resize {name} to {mem}")
@@ -219,7 +219,7 @@ impl Life {
         if let Some(predicted) = self.predicted_loss.take() {
             found.push(("(audits of a host's loss)", String::new()));
             // The audit names no service that gains an instance.
-            let was = |id: &String| self.before.values().filter(|host| host.member && host.procs.contains_key(id)).count();
+            let was = |id: &String| self.judge.before.values().filter(|host| host.member && host.procs.contains_key(id)).count();
             let wrong = predicted.into_iter().find(|(id, count)| *count != self.sim.places(id).len().min(was(id)));
             found.extend(wrong.map(|(id, count)| {
                 ("audit is wrong", format!("{id} was to have {count}, and is on {:?}", self.sim.places(&id)))
@@ -230,10 +230,10 @@ impl Life {
 
     fn begin(seed: u64, setting: Setting) -> Self {
         let config = services::base(9).fencing(setting.fencing);
-        let (judge, predicted, predicted_loss, removed, to_clean, before) = Default::default();
+        let (judge, predicted, predicted_loss, removed, to_clean) = Default::default();
         let (sim, rng) = (Sim::new(config.clone()), Rng::with_seed(seed));
         let mut life =
-            Self { sim, judge, rng, setting, created: 0, is_alone: false, predicted, predicted_loss, removed, to_clean, before };
+            Self { sim, judge, rng, setting, created: 0, is_alone: false, predicted, predicted_loss, removed, to_clean };
         while !life.is_full() {
             let service = life.new_service();
             life.judge.services.insert(service.name.clone(), service);
@@ -245,7 +245,7 @@ impl Life {
     /// Returns its events.
     fn episode(&mut self) -> Vec<String> {
         let count = if self.rng.usize(..3) == 0 { self.rng.usize(1..4) } else { 1 };
-        (self.before, self.is_alone, self.judge.is_planned) = (self.sim.hosts.clone(), count == 1, false);
+        (self.judge.before, self.is_alone, self.judge.is_planned) = (self.sim.hosts.clone(), count == 1, false);
         let mut told = Vec::new();
         while told.len() < count {
             let Some(text) = self.event() else { continue };
@@ -268,7 +268,7 @@ impl Life {
         for name in self.removed.drain(..) {
             self.judge.services.remove(&name);
         }
-        self.judge.close(&self.before, &self.sim.hosts);
+        self.judge.close(&self.sim.hosts);
         told
     }
 }

@@ -363,7 +363,7 @@ pub(super) fn wishes_of_dependents(run: &SchedulerState<'_>, clone: ResourceId, 
         if run[leaf].active_on == [node] && (score != Score::INFINITY || run[leaf].stickiness == Score::INFINITY) {
             score = Score::new(i64::from(score.value()) - i64::from(run[leaf].stickiness.value().max(0)));
         }
-        sum = sum + score.max(Score::ZERO);
+        sum += score.max(Score::ZERO);
     }
     sum
 }
