@@ -318,6 +318,16 @@ fn a_full_fleet() {
     assert_harmless(Setting { fill: 85, ..USUAL });
 }
 
+/// NODE-90: a decision comes when only the volume of a preempted group still runs on its old host.
+#[test]
+fn a_group_that_makes_way_keeps_its_new_host() {
+    let mut life = Life::begin(114, Setting { fill: 85, ..USUAL });
+    for _ in 0..16 {
+        life.episode();
+    }
+    assert!(life.judge.found.iter().all(|(harm, _)| harm.starts_with('(')), "{:?}", life.judge.found);
+}
+
 #[test]
 fn a_full_fleet_of_equals() {
     assert_harmless(Setting { fill: 85, priorities: 1, ..USUAL });

@@ -145,6 +145,14 @@ impl<'c> Builder<'c, '_> {
             }
             unit.homes.push(home);
         }
+        // Members that don't compete have no assignments. If they are the last to stop, they must not call off the move of the others.
+        if unit.homes.iter().any(|home| !home.is_active) {
+            for home in unit.homes.iter_mut().filter(|home| home.is_active && !home.is_fixed) {
+                if !leaves.iter().zip(&home.has_part).any(|(&leaf, &is_there)| is_there && cluster.competes(leaf)) {
+                    home.claim = Claim::Leaving;
+                }
+            }
+        }
         self.push(unit, leaves);
     }
 
