@@ -1,7 +1,7 @@
 """Replicas are spread over zones, and restart one at a time, even if the coordinator leaves in the middle.
 
-Situation: web has three replicas on five nodes in three zones, and gets a new parameter. While the first replica starts again, the
-coordinator shuts down. Later the node of a replica goes into standby.
+Situation: web has three replicas on five nodes in three zones, and gets a new parameter. While the first replica starts
+again, the coordinator shuts down. Later the node of a replica goes into standby.
 Right result: each zone has one replica. Each of them restarts once, at least two always serve, and nobody is fenced.
 Rules: NODE-90, NODE-91, NODE-93.
 """
@@ -56,7 +56,10 @@ def steps(c):
     c.wait_ended(coordinator)
     c.wait(lambda: len(c.seen("n. web start done")) >= 3, "not all replicas restart")
     c.settle()
-    c.expect(len(c.seen("n. web stop begins")) == 3 and set(c.where("web")) == serving, "a replica has moved, or restarted twice")
+    c.expect(
+        len(c.seen("n. web stop begins")) == 3 and set(c.where("web")) == serving,
+        "a replica has moved, or restarted twice",
+    )
     c.expect(fewest_serving(c, serving) == 2, "fewer than two replicas have served")
 
     c.mark()

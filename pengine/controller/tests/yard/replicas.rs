@@ -117,6 +117,26 @@ fn a_bad_version_stops_after_one_replica() {
     assert_eq!((sim.places("web").len(), story.matches("stop").count()), (5, 0), "{story}");
 }
 
+/// Both remove the monitors from the histories (NODE-93).
+#[test]
+fn a_refresh_and_a_maintenance_release_no_held_replica() {
+    let pauses = || [vec![Change::refresh("web")], vec![Change::maintenance("b", true), Change::maintenance("b", false)]];
+    let config = |minimum| hosts(&["a", "b", "c"], 8).resource(web(3).min_available(minimum));
+    for changes in pauses() {
+        let mut sim = Sim::new(config(2));
+        sim.fault = Box::new(|work| matches!(work, Work::Start { .. }).then(|| Outcome::failed("bad image")));
+        sim.change(Change::parameter("web", "version", 2));
+        let story = Vec::from_iter(changes.into_iter().map(|change| sim.change(change)));
+        assert_eq!(sim.places("web"), ["b", "c"], "{story:?}");
+    }
+    for changes in pauses() {
+        let mut sim = Sim::new(config(3));
+        sim.change(Change::standby("b", true));
+        let story = Vec::from_iter(changes.into_iter().map(|change| sim.change(change)));
+        assert_eq!(sim.places("web"), ["a", "b", "c"], "{story:?}");
+    }
+}
+
 #[test]
 fn the_primary_restarts_last() {
     let mut sim = Sim::new(base(3).resource(database("db").min_available(1)));

@@ -43,7 +43,7 @@ pub(super) fn choose(ledger: &Ledger<'_>) -> Places {
         while present.len() + chosen.len() < wanted(ledger, at) {
             let candidates = ledger.nodes_of(at).filter(|node| !present.contains(node) && !chosen.contains(node));
             let rank = |&node: &NodeId| {
-                let home = unit.home(node).filter(|home| home.is_healthy);
+                let home = unit.home(node).filter(|home| home.is_healthy && !home.is_starting);
                 (home.is_none(), home.is_some_and(|home| home.is_outdated), counts[node.index()], &cluster[node].name)
             };
             let Some(node) = candidates.min_by_key(rank) else { break };

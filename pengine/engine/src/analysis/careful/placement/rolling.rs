@@ -17,11 +17,17 @@ pub(super) fn hold_replicas(ledger: &Ledger<'_>, run: &SchedulerState<'_>, preca
     let cluster = &run.cluster;
     for (at, unit) in ledger.fleet.units.iter().enumerate().filter(|(_, unit)| unit.min_available > 0) {
         let UnitKind::Clone(clone) = unit.kind else { continue };
-        let mut serving = Vec::from_iter(unit.homes.iter().filter(|home| serves(run, clone, home)));
+        let mut running = Vec::from_iter(unit.homes.iter().filter(|home| runs(home)));
+        let is_proven = |home: &&Home| is_proven(run, clone, home);
         // Those at the front are held longest.
-        serving.sort_by_key(|home| (!home.is_primary, std::cmp::Reverse(&cluster[home.node].name)));
+        running.sort_by_cached_key(|home| (!is_proven(home), !home.is_primary, std::cmp::Reverse(&cluster[home.node].name)));
         let (staying, mut leaving): (Vec<&Home>, Vec<&Home>) =
-            serving.into_iter().partition(|home| ledger.instance_on(at, home.node).is_some());
+            running.into_iter().partition(|home| ledger.instance_on(at, home.node).is_some());
+        // After a refresh or a maintenance, a replica serves although its history has no monitor. It neither counts nor restarts until it has.
+        let (staying, unproven): (Vec<&Home>, Vec<&Home>) = staying.into_iter().partition(is_proven);
+        for home in unproven.iter().filter(|home| home.is_outdated) {
+            hold(cluster, clone, home.node, Deferred::Restart, precautions);
+        }
         leaving.retain(|home| ledger.retiring.contains(&(at, home.node)) || may_outstay_standby(run, clone, home.node));
         let coming = ledger.nodes_of(at).count() - staying.len();
         leaving.truncate(coming.max(unit.min_available.saturating_sub(staying.len())));
@@ -36,7 +42,7 @@ pub(super) fn hold_replicas(ledger: &Ledger<'_>, run: &SchedulerState<'_>, preca
         let is_unchecked = |home: &&Home| leaves_on(cluster, clone, home.node).any(|leaf| cluster[leaf].removed);
         let outdated = Vec::from_iter(staying.iter().copied().filter(|home| home.is_outdated));
         let unchecked = Vec::from_iter(staying.iter().copied().filter(is_unchecked));
-        let mut due = (staying.len() + leaving.len()).saturating_sub(unit.min_available);
+        let mut due = (staying.len() + leaving.into_iter().filter(is_proven).count()).saturating_sub(unit.min_available);
         if outdated.len() + unchecked.len() == staying.len() {
             // Until one replica has proved the new version, no second one is risked for it.
             let has_failed = staying.len() < wanted_count(cluster, clone) && has_failures(cluster, clone);
@@ -117,14 +123,15 @@ fn supports(cluster: &Cluster, clone: ResourceId) -> BTreeSet<ResourceId> {
     found
 }
 
-/// A replica counts as available once each of its monitors has succeeded.
-fn serves(run: &SchedulerState<'_>, clone: ResourceId, home: &Home) -> bool {
-    let is_proven = |leaf| !has_monitor(run, leaf) || has_passed_monitor(run, leaf, home.node);
-    // One that is retiring has served, and the demotion that ends its monitor doesn't change that.
-    home.is_healthy
-        && !home.is_starting
-        && home.has_part.iter().all(|&is_there| is_there)
-        && (home.is_fixed || home.claim == Claim::Retiring || leaves_on(&run.cluster, clone, home.node).all(is_proven))
+fn runs(home: &Home) -> bool {
+    home.is_healthy && !home.is_starting && home.has_part.iter().all(|&is_there| is_there)
+}
+
+/// A replica counts as available once each of its monitors has succeeded. One that is retiring goes on counting, although its demotion
+/// ends its monitor.
+fn is_proven(run: &SchedulerState<'_>, clone: ResourceId, home: &Home) -> bool {
+    let has_passed = |leaf| !has_monitor(run, leaf) || has_passed_monitor(run, leaf, home.node);
+    home.is_fixed || home.claim == Claim::Retiring || leaves_on(&run.cluster, clone, home.node).all(has_passed)
 }
 
 fn has_monitor(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
