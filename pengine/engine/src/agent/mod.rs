@@ -47,3 +47,6 @@ pub use time::ActionTime;
 
 #[cfg(feature = "check")]
 pub use crate::base::spelling::{nearest, suggestion};
+
+/// The provider of agents that are part of a program which embeds the controller.
+pub(crate) const CALLER: &str = "caller";

@@ -4,8 +4,7 @@ use std::time::Duration;
 
 use super::error::{Complaint, MistakeKind, excessive_amounts, invalid_id};
 use super::part::{Part, Values, time};
-use crate::agent::AgentName;
-use crate::analysis::check::CALLER;
+use crate::agent::{AgentName, CALLER};
 use crate::cib::Score;
 use crate::model::{MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
 

@@ -65,9 +65,6 @@ use crate::model::Settings;
 use crate::read::constraints;
 use crate::schedule::Snapshot;
 
-/// The provider of agents that are part of a program which embeds the controller.
-pub(crate) const CALLER: &str = "caller";
-
 /// Checks the text of a CIB. `now` is the time for its rules, in seconds since the epoch.
 ///
 /// ```

@@ -40,7 +40,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
         let ops: Vec<_> = operations.children().filter(|op| op.has_tag_name("op") && is_enabled(*op)).collect();
         // Only installed agents advise timeouts.
         let has_default =
-            has_default || operations.parent().is_some_and(|owner| owner.attribute("provider") == Some(super::CALLER));
+            has_default || operations.parent().is_some_and(|owner| owner.attribute("provider") == Some(crate::agent::CALLER));
         for &op in &ops {
             check_name(collector, op);
             check_timeout(collector, op, has_default);

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::analysis::check::CALLER;
+use crate::agent::CALLER;
 use crate::model::{Cluster, Deferred, NodeId, ResourceId, SchedulerState};
 
 /// Something that is wrong with the replicas of a clone.
