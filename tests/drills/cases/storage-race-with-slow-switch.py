@@ -1,6 +1,6 @@
 """The loser of a race for the storage doesn't take a slow or failed status for its own access.
 
-Situation: two nodes are fenced by a SAN switch, which a fenced node can still reach. It needs eight seconds for a
+Situation: two nodes are fenced by a SAN switch, which a fenced node can still reach. It needs twelve seconds for a
 status, and fails the first two. The nodes' link is cut. n1 wins, and n2 stays on.
 Right result: n1 keeps its storage, and runs web.
 Rules: STON-48.
@@ -25,7 +25,7 @@ AGENTS = {
 input=$(cat)
 if [ -e /srv/inquiries ] && echo "$input" | grep -qx action=status; then
     echo asked >>/srv/inquiries
-    sleep 8
+    sleep 12
     [ "$(grep -c asked /srv/inquiries)" -gt 2 ] || exit 1
 fi
 echo "$input" | fence_drill

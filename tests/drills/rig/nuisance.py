@@ -33,6 +33,7 @@ HANG_UP = """for process in /proc/[0-9]*; do
 done"""
 # A daemon that is younger may not handle signals yet.
 STARTUP_SECONDS = 3
+FIRST_FEEDING_SECONDS = 6
 
 
 class PesteredCluster(Cluster):
@@ -56,6 +57,7 @@ class PesteredCluster(Cluster):
         self._daemons: dict[str, tuple[str, float]] = {}  # the command of each, and when it was started
         self._is_busy = False
         self._is_restarting = False
+        self._has_watchdog = bool(drill.watchdog)
         self._has_busy_site = busy_site.NAME not in drill.cannot_bear
         if self._has_busy_site:
             self.struck.append(busy_site.NAME)
@@ -171,3 +173,6 @@ class PesteredCluster(Cluster):
         self._daemons[node] = (command, time.monotonic())
         self._machines[node].shell(f"bash /srv/launch.sh daemon {self.dress.put_on(command)} &")
         self.wait(lambda: node in self.online(node), f"{node} does not return after the crash of its daemon")
+        if self._has_watchdog:
+            # The new daemon feeds it only after heartbeats, which a pause of corosync would hold up (STON-6).
+            self.watch(FIRST_FEEDING_SECONDS)

@@ -180,8 +180,8 @@ impl DeviceCall<'_> {
         }
         let mut call = self.call.clone();
         if !has_waited {
-            call.timeout_ms = OWN_STATUS_MS;
-            call.parameters.remove("pcmk_status_timeout");
+            // This setting goes before all other timeouts.
+            call.parameters.insert("pcmk_status_timeout".to_owned(), format!("{OWN_STATUS_MS}ms"));
         }
         call.parameters
             .extend([(AgentCall::TARGET, user), (AgentCall::TARGET_PORT, port)].map(|(name, value)| (name.into(), value.into())));
