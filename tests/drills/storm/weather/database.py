@@ -199,6 +199,8 @@ class Storm:
         if c.runs(node):
             self.down_since.pop(node, None)
         elif time.monotonic() > self.down_since.setdefault(node, time.monotonic()) + self.random.uniform(1, 8):
+            if c.seen(f"{node} (?P<part>daemon ends .*|machine boots)")[-1:] == ["daemon ends 100"] and c.is_on(node):
+                c.power_off(node)  # it has heard that it was fenced
             try:
                 if c.is_on(node):
                     c.start_daemon(node)
