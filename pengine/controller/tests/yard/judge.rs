@@ -190,8 +190,9 @@ impl Judge {
             let is_outranked = self.highest_claim > Some(self.priority(id));
             let harm = match (fits, places(hosts, id).len() < places(before, id).len() && missing.contains(id), is_outranked) {
                 (true, _, true) if !self.had_room => "(bystander gave way before the room came)",
-                (true, true, _) => "bystander left down, with room for all",
-                (true, false, _) => "bystander restarted, with room for all",
+                (true, true, false) => "bystander left down, with room for all",
+                // After a higher priority has stopped it, those that were waiting may have got the room.
+                (true, ..) => "bystander restarted, with room for all",
                 (false, true, false) => "bystander left down for no higher priority",
                 (false, false, false) => "bystander restarted for no higher priority",
                 (false, _, true) => "(bystander gave way to a higher priority)",

@@ -220,7 +220,15 @@ impl Life {
             found.push(("(audits of a host's loss)", String::new()));
             // The audit names no service that gains an instance.
             let was = |id: &String| self.judge.before.values().filter(|host| host.member && host.procs.contains_key(id)).count();
-            let wrong = predicted.into_iter().find(|(id, count)| *count != self.sim.places(id).len().min(was(id)));
+            // It doesn't assume that a new replica can be promoted, so it gives up the address of a database that has only such ones.
+            let is_rebuilt = |id: &str| {
+                let places = id.strip_suffix("-ip").map(|database| (database, self.sim.places(database)));
+                places.is_some_and(|(database, hosts)| {
+                    !hosts.is_empty() && hosts.iter().all(|host| !self.judge.before[host].procs.contains_key(database))
+                })
+            };
+            let wrong =
+                predicted.into_iter().find(|(id, count)| *count != self.sim.places(id).len().min(was(id)) && !is_rebuilt(id));
             found.extend(wrong.map(|(id, count)| {
                 ("audit is wrong", format!("{id} was to have {count}, and is on {:?}", self.sim.places(&id)))
             }));
