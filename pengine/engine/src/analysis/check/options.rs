@@ -39,7 +39,7 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, is_of_pengined: bool) 
                 } else if let ("admission", Some(attribute)) = (name, value.strip_prefix("domain:"))
                     && is_unknown_attribute(collector, attribute)
                 {
-                    let message = format!("no node has the attribute '{attribute}', so the loss of no domain would be tried");
+                    let message = format!("no node has the attribute '{attribute}', so the option would not check any domain");
                     collector.typo(Code::InvalidValue, pair, "value", message);
                 }
             } else if meta_attribute(name).is_some_and(|known| known.distinct) {
