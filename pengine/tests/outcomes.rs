@@ -214,6 +214,8 @@ fn a_restart_that_the_minimum_holds_up_is_not_carried_out() {
     expect(&cluster, "explain web", 0, "leaves none to spare");
     expect(&cluster, "node cordon c --wait", 0, "carried out");
     expect(&cluster, "status", 0, "c is cordoned");
+    expect(&cluster, "node list", 0, "cordoned");
+    expect(&cluster, "explain c", 0, "It is cordoned");
 }
 
 #[test]

@@ -11,7 +11,7 @@ use pengine::wanted::{ConfigurationView, Wanted};
 use pengine::{Cib, Settings, base_name};
 use pengine::{Snapshot, Utilization};
 use pengine_control::{ClusterStatus, NodeStatus, ResourceStatus};
-use pengine_controller::verdict::{Issue, Verdict};
+use pengine_controller::verdict::{Issue, Verdict, cordoned_nodes};
 
 use super::super::real_now;
 use super::palette::{Palette, Tone};
@@ -22,6 +22,7 @@ use super::table::{Cell, plain, table};
 pub(super) struct Outline {
     pub(super) groups: Groups,
     remotes: Vec<ConfiguredRemote>,
+    cordoned: BTreeSet<String>,
     /// The outermost group, clone or bundle of each primitive that is in one.
     parents: BTreeMap<String, String>,
     /// The primitives whose target role is `Stopped`.
@@ -43,6 +44,7 @@ impl Outline {
         Self {
             groups: Groups::of(cib),
             remotes: configured_remotes(cib.root()),
+            cordoned: cordoned_nodes(cib).map(str::to_owned).collect(),
             parents: members.filter(|(member, top)| member != top).collect(),
             disabled: view.primitives().keys().filter(|id| view.is_told_to_stop(id)).cloned().collect(),
             doubtful: BTreeSet::new(),
@@ -64,7 +66,8 @@ impl Outline {
             None if node.dc => "coordinator",
             None => "",
         };
-        let rows: Vec<_> = status.nodes.iter().map(|node| [plain(&node.name), node_state(node), plain(role(node))]).collect();
+        let state = |node: &NodeStatus| node_state(node, self.cordoned.contains(&node.name));
+        let rows: Vec<_> = status.nodes.iter().map(|node| [plain(&node.name), state(node), plain(role(node))]).collect();
         if self.utilization.loads.is_empty() {
             return table(palette, ["NODE", "STATE", "ROLE"], &rows);
         }
@@ -116,16 +119,18 @@ fn true_words(words: &[(bool, &str)]) -> String {
     words.iter().filter(|(is_so, _)| *is_so).map(|(_, word)| *word).collect::<Vec<_>>().join(", ")
 }
 
-fn node_state(node: &NodeStatus) -> Cell {
+fn node_state(node: &NodeStatus, is_cordoned: bool) -> Cell {
     let words = [
         (true, if node.online { "online" } else { "offline" }),
         (node.unclean, "unclean"),
         (node.standby, "standby"),
         (node.maintenance, "maintenance"),
+        (is_cordoned, "cordoned"),
     ];
     let tone = match node {
         NodeStatus { unclean: true, .. } | NodeStatus { online: false, .. } => Tone::Bad,
         NodeStatus { standby: true, .. } | NodeStatus { maintenance: true, .. } => Tone::Notable,
+        _ if is_cordoned => Tone::Notable,
         _ => Tone::Good,
     };
     (tone, true_words(&words))

@@ -97,7 +97,7 @@ impl Controller {
     /// The configuration can't be read again. This doesn't happen with one that was built or parsed before.
     pub fn new(config: &Config, now: Time) -> Result<Self, Error> {
         let core = Core::new(on_no_node(), config.cib(), Clock::starting_at(now).now()).map_err(Error::refused)?;
-        Ok(Self::with_core(core.without_inputs(), now))
+        Ok(Self::with_core(core.without_inputs().inheriting(config.cib()), now))
     }
 
     fn with_core(core: Core, now: Time) -> Self {
@@ -164,10 +164,11 @@ impl Controller {
         self.state.core.is_settled()
     }
 
-    /// The present configuration, with all changes that were made.
+    /// The present configuration, with all changes that were made. During a rollout, it also tells [`Self::new`] which replicas have
+    /// yet to restart.
     #[must_use]
     pub fn config(&self) -> Config {
-        Config::in_use(self.cib())
+        self.state.core.configuration_to_inherit()
     }
 
     /// The present configuration and state. The program `pengine` reads its text.

@@ -34,7 +34,7 @@ impl Controller {
     pub fn save(&self) -> Vec<u8> {
         let mut body = Vec::new();
         // Writing into memory can't fail.
-        let _ = ciborium::into_writer(&(format!("format/{FORMAT}"), self.state.core.document().configuration()), &mut body);
+        let _ = ciborium::into_writer(&(format!("format/{FORMAT}"), self.config().cib().to_xml()), &mut body);
         let mut encoder = BufWriter::new(DeflateEncoder::new(&mut body, Compression::fast()));
         let _ = ciborium::into_writer(&self.state, &mut encoder);
         let _ = encoder.into_inner().map(DeflateEncoder::finish);

@@ -3,7 +3,9 @@
 
 use std::collections::BTreeSet;
 
+use pengine::Cib;
 use pengine::cib::ElementRef;
+use pengine::config::Config;
 
 use super::executor::ExecutorInput;
 use super::fencing::FencerInput;
@@ -17,6 +19,19 @@ impl Core {
     pub(crate) fn without_inputs(mut self) -> Self {
         self.context.journal = Journal::off();
         self
+    }
+
+    /// Goes on with the rollouts that a configuration from [`Self::configuration_to_inherit`] lists.
+    pub(crate) fn inheriting(mut self, configuration: &Cib) -> Self {
+        self.executor.inherited_restarts = configuration.listed_outdated_replicas();
+        self
+    }
+
+    /// The configuration, with what another controller can't find out by probes.
+    pub(crate) fn configuration_to_inherit(&self) -> Config {
+        let mut replicas = self.document().cib().outdated_replicas(&self.engine_settings());
+        replicas.extend(self.executor.inherited_restarts.iter().cloned());
+        Config::in_use(self.document().cib()).with_outdated_replicas(&replicas)
     }
 
     /// A core that answers as one of the nodes moves to another one when that node is gone, as the coordinator does.

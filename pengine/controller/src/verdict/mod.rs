@@ -31,7 +31,7 @@ pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
 pub(crate) use missing_sbd::{MissingSbd, RUNS_SBD};
 pub(crate) use of_cib::Reading;
-pub use pauses::{ROLL, rolled_nodes};
+pub use pauses::{ROLL, cordoned_nodes, rolled_nodes};
 use pengine::outcome::MissingVotes;
 use pengine::wanted::{Hindrance, Shortfall, Wanted};
 pub use remedy::{Remedy, TERMINATE};

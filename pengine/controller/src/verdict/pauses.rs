@@ -15,6 +15,11 @@ pub fn rolled_nodes(cib: &Cib) -> impl Iterator<Item = (&str, &str)> {
     nodes_with(cib, ROLL)
 }
 
+/// The nodes that keep their resources, and get no new ones.
+pub fn cordoned_nodes(cib: &Cib) -> impl Iterator<Item = &str> {
+    nodes_with(cib, CORDON).filter(|(_, value)| is_true(value)).map(|(node, _)| node)
+}
+
 /// The nodes that have a permanent attribute, each with its value.
 fn nodes_with<'c>(cib: &'c Cib, name: &'static str) -> impl Iterator<Item = (&'c str, &'c str)> {
     let nodes = cib.section("nodes").into_iter().flat_map(ElementRef::children);
@@ -26,10 +31,9 @@ pub(super) fn notes(cib: &Cib, stops_all: bool) -> impl Iterator<Item = Issue> {
     let all_stopped = stops_all.then(|| Issue::note(IssueKind::AllStopped, start()));
     let roll =
         |(node, origin): (&str, &str)| Issue::note(IssueKind::Rolling { node: node.to_owned(), origin: origin.to_owned() }, None);
-    let cordon = |(node, _): (&str, &str)| {
-        Issue::note(IssueKind::Cordoned { node: node.to_owned() }, Remedy::Uncordon { node: node.to_owned() })
-    };
-    let cordons = nodes_with(cib, CORDON).filter(|(_, value)| is_true(value)).map(cordon);
+    let cordon =
+        |node: &str| Issue::note(IssueKind::Cordoned { node: node.to_owned() }, Remedy::Uncordon { node: node.to_owned() });
+    let cordons = cordoned_nodes(cib).map(cordon);
     all_stopped.into_iter().chain(rolled_nodes(cib).map(roll)).chain(cordons)
 }
 

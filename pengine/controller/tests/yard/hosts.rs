@@ -102,6 +102,11 @@ impl Sim {
         self.report_members();
     }
 
+    /// Ends the jobs of a controller that is gone.
+    pub fn drop_jobs(&mut self) {
+        (self.queue, self.busy) = Default::default();
+    }
+
     /// A process dies, and its host says so at once.
     pub fn crash(&mut self, resource: &str, host: &str) {
         self.hosts.get_mut(host).unwrap().procs.remove(resource);

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use fastrand::Rng;
 use pengine::Settings;
-use pengine::audit::{Audit, Scenario};
+use pengine::audit::{Audit, Premises, Scenario};
 use pengine::config::{Config, Fencing, secs};
 use pengine::transition::Work;
 use pengine_controller::{Change, Controller, Outcome, Status};
@@ -186,7 +186,14 @@ impl Life {
 
     /// How many instances each service has after the loss of a host, according to the audit.
     fn audit_loss_of(&self, host: &str) -> BTreeMap<String, usize> {
-        let audit = Audit::begin(self.sim.controller.cib(), &Settings::default());
+        // Unlike a real database's, these agents offer each new replica for a promotion. No CIB shows that, so the audit is told.
+        let mut premises = Premises::default();
+        for database in self.judge.services.values().filter(|service| matches!(service.shape, Shape::Database(_))) {
+            for (name, _) in self.sim.hosts.iter().filter(|(_, host)| host.member && !host.procs.contains_key(&database.name)) {
+                premises = premises.attribute(Some(name), &format!("master-{}", database.name), "50");
+            }
+        }
+        let audit = Audit::begin_with(self.sim.controller.cib(), &Settings::default(), &premises).unwrap();
         let report = audit.carry_out(&Scenario::NodeFailure { node: host.to_owned() });
         let running = self.sim.hosts.values().filter(|host| host.member).flat_map(|host| host.procs.keys());
         let mut counts = BTreeMap::from_iter(running.map(|id| (id.clone(), self.sim.places(id).len())));
@@ -220,15 +227,7 @@ impl Life {
             found.push(("(audits of a host's loss)", String::new()));
             // The audit names no service that gains an instance.
             let was = |id: &String| self.judge.before.values().filter(|host| host.member && host.procs.contains_key(id)).count();
-            // It doesn't assume that a new replica can be promoted, so it gives up the address of a database that has only such ones.
-            let is_rebuilt = |id: &str| {
-                let places = id.strip_suffix("-ip").map(|database| (database, self.sim.places(database)));
-                places.is_some_and(|(database, hosts)| {
-                    !hosts.is_empty() && hosts.iter().all(|host| !self.judge.before[host].procs.contains_key(database))
-                })
-            };
-            let wrong =
-                predicted.into_iter().find(|(id, count)| *count != self.sim.places(id).len().min(was(id)) && !is_rebuilt(id));
+            let wrong = predicted.into_iter().find(|(id, count)| *count != self.sim.places(id).len().min(was(id)));
             found.extend(wrong.map(|(id, count)| {
                 ("audit is wrong", format!("{id} was to have {count}, and is on {:?}", self.sim.places(&id)))
             }));

@@ -1,11 +1,12 @@
 //! Replicas are spread over zones, and changed without an outage.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 
 use pengine::audit::Scenario;
 use pengine::config::{Config, Promotion, Resource, Score, secs};
 use pengine::transition::Work;
-use pengine_controller::{Change, Error, Loss, Outcome};
+use pengine_controller::{Change, Controller, Error, Loss, Outcome};
 
 use super::hosts::{Sim, places};
 use super::room::{hosts, job, problems};
@@ -117,6 +118,63 @@ fn a_bad_version_stops_after_one_replica() {
     assert_eq!((sim.places("web").len(), story.matches("stop").count()), (5, 0), "{story}");
 }
 
+/// The node that has tried a version takes the record of its failure with it (NODE-93).
+#[test]
+fn a_bad_version_stays_halted_when_its_node_leaves() {
+    for has_failed in [true, false] {
+        let mut sim = Sim::new(hosts(&["a", "b", "c"], 8).resource(web(3).min_available(1)));
+        sim.fault = Box::new(|work| matches!(work, Work::Start { .. }).then(|| Outcome::failed("bad image")));
+        sim.apply(Change::parameter("web", "version", 2)).unwrap();
+        sim.run(if has_failed { secs(60) } else { Duration::from_millis(50) }, false, &mut |_, _| {});
+        sim.story();
+        sim.set_member("a", false);
+        assert_eq!(sim.settled(), "fence a");
+        assert!(problems(&sim).concat().contains("web waits to restart on b and c"), "{:?}", problems(&sim));
+        sim.fault = Box::new(|_| None);
+        let retry = if has_failed { Change::parameter("web", "version", 3) } else { Change::cleanup("web") };
+        assert_eq!(sim.change(retry), "stop web on b, start web on b, stop web on c, start web on c");
+        assert!(!sim.controller.cib().to_xml().contains("awaits-trial"));
+    }
+}
+
+#[test]
+fn a_version_that_has_served_goes_on_when_its_node_leaves() {
+    let mut sim = Sim::new(hosts(&["a", "b", "c", "d"], 8).resource(web(4).min_available(2)));
+    sim.delay = |work| matches!(work, Work::Stop { node, .. } if node != "a").then_some(secs(15));
+    sim.apply(Change::parameter("web", "version", 2)).unwrap();
+    sim.run(secs(8), false, &mut |_, _| {});
+    sim.set_member("a", false);
+    let story = sim.settled();
+    assert_eq!(story.matches("start").count(), 4, "{story}");
+}
+
+/// No probe tells which version a replica has, so the configuration does (NODE-93).
+#[test]
+fn a_new_controller_finishes_a_rollout() {
+    let saved = |controller: &Controller| Controller::saved_config(&controller.save()).unwrap();
+    for config_of in [Controller::config, saved] {
+        let mut sim = Sim::new(hosts(&["a", "b", "c"], 8).resource(web(3).min_available(2)));
+        sim.apply(Change::parameter("web", "version", 2)).unwrap();
+        // The old controller ends when the first replica has started, and no job is running.
+        for count in [2, 3] {
+            while sim.places("web").len() != count {
+                sim.run(Duration::from_millis(1), false, &mut |_, _| {});
+            }
+        }
+        sim.story();
+        sim.drop_jobs();
+        for _ in 0..2 {
+            sim.controller = Controller::new(&config_of(&sim.controller), sim.now).unwrap();
+        }
+        sim.report_members();
+        let (fewest, story) = fewest(&mut sim, "web", []);
+        assert_eq!((fewest, &*story), (2, "stop web on b, start web on b, stop web on c, start web on c"));
+        sim.controller = Controller::new(&config_of(&sim.controller), sim.now).unwrap();
+        sim.report_members();
+        assert_eq!(sim.settled(), "");
+    }
+}
+
 /// Both remove the monitors from the histories (NODE-93).
 #[test]
 fn a_refresh_and_a_maintenance_release_no_held_replica() {
@@ -171,6 +229,40 @@ fn a_new_primary_does_not_wait_for_a_start() {
     sim.set_member(&sim.primary("db").unwrap(), false);
     let story = sim.settled();
     assert_eq!(verbs(&story), ["fence", "promote", "start"], "{story}");
+}
+
+/// NODE-96: the start of a further replica may copy a whole database.
+#[test]
+fn a_failover_does_not_wait_for_a_start_that_is_under_way() {
+    for is_host_lost in [false, true] {
+        let mut sim = Sim::new(base(6).resource(database("db").timeout(secs(900)).spread_over("zone")));
+        let primary = sim.primary("db").unwrap();
+        sim.delay = |work| matches!(work, Work::Start { .. }).then_some(secs(400));
+        sim.run(secs(5), false, &mut |_, _| {});
+        sim.apply(Change::scale("db", 4)).unwrap();
+        sim.run(secs(5), false, &mut |_, _| {});
+        if is_host_lost {
+            sim.set_member(&primary, false)
+        } else {
+            sim.crash("db", &primary)
+        }
+        sim.run(secs(20), false, &mut |_, _| {});
+        assert!(sim.primary("db").is_some_and(|new| new != primary), "{}", sim.story());
+        let story = sim.settled();
+        assert_eq!((sim.places("db").len(), story.matches("start").count()), (4, 2), "{story}");
+    }
+}
+
+/// The slowest replica may have the newest data (NODE-96).
+#[test]
+fn the_first_promotion_waits_for_the_starts_that_began_together() {
+    let mut sim = Sim::new(base(3).resource(database("db").timeout(secs(900)).spread_over("zone").stopped()));
+    sim.delay = |work| matches!(work, Work::Start { node, .. } if node == "c00").then_some(secs(400));
+    sim.apply(Change::start("db")).unwrap();
+    sim.run(secs(300), false, &mut |_, _| {});
+    assert_eq!(sim.primary("db"), None);
+    sim.settled();
+    assert!(sim.primary("db").is_some());
 }
 
 #[test]

@@ -31,6 +31,7 @@ pub mod rebalancing;
 pub mod record;
 pub(crate) mod redundancy;
 pub mod resource_settings;
+mod rollouts;
 pub mod search;
 pub mod simulate;
 mod stuck;

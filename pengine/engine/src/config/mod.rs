@@ -111,6 +111,14 @@ impl Config {
         Self { cib: Self::without_state(cib), findings: OnceLock::new() }
     }
 
+    /// The same with a list of the replicas that a rollout has yet to restart, by primitive and node.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_outdated_replicas(mut self, replicas: &std::collections::BTreeSet<(String, String)>) -> Self {
+        self.cib.list_outdated_replicas(replicas);
+        self
+    }
+
     /// Takes a document without a state. Its errors are among the warnings.
     fn of(cib: Cib) -> Result<Self, ConfigError> {
         check_element(cib.root()).map_err(|reason| ConfigError::of(MistakeKind::Unreadable, [reason]))?;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::cib::{PlacementStrategy, Score};
+use crate::cib::{ElementRef, PlacementStrategy, Score};
 use crate::model::{Cluster, Colocation, NodeId, ResourceId, Role, SchedulerState, amount};
 
 /// How the name of the transient attribute begins that stores the placer's choice of a node. The primitive's id follows.
@@ -134,7 +134,15 @@ impl Cluster {
     }
 }
 
-impl SchedulerState<'_> {
+impl<'c> SchedulerState<'c> {
+    /// The history of a primitive, or of the instances of an anonymous clone, on a node.
+    pub fn history_on(&self, leaf: ResourceId, node: NodeId) -> Option<ElementRef<'c>> {
+        let states = self.cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
+        let states = states.filter(|state| state.attr("uname").is_some_and(|name| name.eq_ignore_ascii_case(&self[node].name)));
+        let lists = states.flat_map(|state| state.children_named("lrm")).flat_map(ElementRef::children);
+        lists.flat_map(ElementRef::children).find(|history| history.id() == Some(&self[leaf].xml_id))
+    }
+
     /// The score of a primitive on a node that it could run on if it were alone.
     pub fn own_score(&self, leaf: ResourceId, node: NodeId) -> Option<Score> {
         self.score_if_available(leaf, node).filter(|_| self[node].is_available())

@@ -27,8 +27,9 @@ pub struct HistoryNotes<'c> {
     pub forced_restart_digest: FxHashSet<ElementId>,
     /// The active resources whose parameters differ from those of an entry.
     pub changed_parameters: FxHashMap<ResourceId, ElementId>,
-    /// The active resources that have to restart or reload for new parameters, or because somebody has asked for a restart.
-    pub outdated: FxHashSet<ResourceId>,
+    /// The active resources that have to restart or reload for new parameters, or because somebody has asked for a restart. Each has
+    /// the digest of the parameters that it is to get.
+    pub outdated: FxHashMap<ResourceId, String>,
     /// Parameter checks that must wait until containers have nodes (HIST-90).
     pub deferred_checks: Vec<DeferredCheck>,
     /// Bundle containers that have to stop, in the order they were found (HIST-56).

@@ -26,6 +26,9 @@ pub struct Precautions {
     pub pins: BTreeMap<String, Pin>,
     /// The replicas that wait for their turn in a planned change, by primitive and node.
     pub held_replicas: BTreeMap<String, BTreeMap<String, Deferred>>,
+    /// For each primitive with a minimum, the nodes where it waits until another replica has proved a new version. Each has the
+    /// digest of that version.
+    pub awaited_trials: BTreeMap<String, BTreeMap<String, String>>,
     /// The clones that have more instances than `clone-max` for the moment, with their number.
     pub instance_counts: BTreeMap<String, u32>,
     /// The nodes where replicas will start once another one is promoted, by primitive.

@@ -9,6 +9,9 @@ pub const SPREAD_OVER: &str = "spread-over";
 pub const SPREAD_MAX: &str = "spread-max";
 /// The meta-attribute with the number of replicas that planned changes leave serving.
 pub const MIN_AVAILABLE: &str = "min-available";
+/// How the name of the transient attribute begins with which a replica waits until another one has proved a new version. The primitive's
+/// id follows.
+pub const AWAITS_TRIAL: &str = "#awaits-trial-";
 
 /// The settings of a clone.
 #[derive(Debug, Clone, Copy, Default)]

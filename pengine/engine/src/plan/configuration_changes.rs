@@ -208,7 +208,8 @@ fn check_entry(run: &mut SchedulerState<'_>, node: NodeId, id: ResourceId, entry
         run.history.changed_parameters.insert(id, entry.element);
     }
     if is_outdated && key.interval == 0 {
-        run.history.outdated.insert(id);
+        let wanted = run.history.digests.digests.get(&(id, node, key)).map(|digests| digests.all.digest.clone());
+        run.history.outdated.insert(id, wanted.unwrap_or_default());
     }
     match verdict {
         DigestComparison::Match => return false,

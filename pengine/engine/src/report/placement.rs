@@ -69,7 +69,11 @@ impl fmt::Display for ReplicaIssue {
             ReplicaTrouble::Held { nodes, is_restart, min_available, has_spare } => {
                 let nodes = list(nodes.iter().cloned());
                 match (is_restart, has_spare) {
-                    (true, true) => write!(out, "{resource} waits to restart on {nodes}, because the first restart has failed"),
+                    (true, true) => write!(
+                        out,
+                        "{resource} waits to restart on {nodes}, because the first restart has failed or its node has left; correct the \
+                         parameters, or clean {resource} up to try again"
+                    ),
                     (true, false) => write!(
                         out,
                         "{resource} waits to restart on {nodes}, because its minimum of {min_available} available replicas leaves none to spare"

@@ -3,13 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::Snapshot;
+use pengine::careful::AWAITS_TRIAL;
 use pengine::cib::{ElementRef, is_true};
-use pengine::record::{AgentName, Entry, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry};
+use pengine::record::{
+    AgentName, Entry, Outcome, StatusSection, TransitionKey, has_failed_stop, has_healed_failure, last_entry,
+    nodes_with_attribute,
+};
 use pengine::report::document::Role;
 use pengine_control::{Change, ResourceChange};
 
 use super::changes::state_change_for;
-use crate::core::attributes::newest_attribute;
+use crate::core::attributes::{newest_attribute, set_transient_attribute};
 use crate::core::change::Forget;
 use crate::core::context::Context;
 use crate::core::document::base_name;
@@ -54,6 +58,12 @@ pub(super) fn note_cleanup(context: &mut Context, primitives: &[String], node: O
     context.tell(FencerInput::DevicesCleanedUp(primitives.to_vec()));
     forget_failed_starts(context, node, |primitive| primitives.iter().any(|known| known == primitive));
     loops::note_cleanup(context, primitives, node);
+    // The records of a failed trial are on the other nodes, so a cleanup of one node ends them all (NODE-93).
+    for name in primitives.iter().map(|primitive| format!("{AWAITS_TRIAL}{primitive}")) {
+        for waiting in nodes_with_attribute(context.document.cib(), &name) {
+            set_transient_attribute(context, &waiting, &name, None);
+        }
+    }
     if node.is_none() {
         postpone_cleanup(context, primitives);
     }

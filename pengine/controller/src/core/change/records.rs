@@ -30,6 +30,7 @@ pub fn is_own_record(name: &str) -> bool {
         LossRecord::ATTRIBUTE,
         LOOP_REPAIRED,
         pengine::careful::ASSIGNED,
+        pengine::careful::AWAITS_TRIAL,
     ];
     records.into_iter().any(|record| begins_like(name, record))
 }

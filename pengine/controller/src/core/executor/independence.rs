@@ -40,13 +40,18 @@ impl<'c> Owners<'c> {
 
 /// The part of a plan that doesn't depend on running agents.
 #[must_use]
-pub fn independent_part(plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>) -> Plan {
+pub fn independent_part(mut plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<'_>>) -> Plan {
     if busy.is_empty() {
         return plan;
     }
     let busy_nodes: BTreeSet<&str> = busy.iter().map(|busy| busy.node).collect();
     let owners = Owners::of(cib);
-    let busy_ids = busy.iter().map(|busy| owners.id_for(base_name(busy.resource)));
+    let mut busy_ids = Vec::new();
+    for BusyResource { resource, node } in busy {
+        if !plan.go_on_without_start(base_name(resource), node) {
+            busy_ids.push(owners.id_for(base_name(resource)));
+        }
+    }
     let connected = TieGraph::of(cib.root(), TieKind::affects_plans).reach(busy_ids);
     // A connection has the name of its node. It waits for the work on that node, and that work waits for it.
     let busy_resources: BTreeSet<&str> = busy.iter().map(|busy| busy.resource).collect();

@@ -65,6 +65,9 @@ pub(super) struct Executor {
     inherited: BTreeSet<TransitionKey>,
     /// The last configuration that demoted instances were compared with.
     compared_configuration: Option<Version>,
+    /// The primitives and nodes of the replicas that an earlier controller had yet to restart.
+    #[serde(default)]
+    pub(super) inherited_restarts: BTreeSet<(String, String)>,
 }
 
 /// What the executor is told.
@@ -128,6 +131,7 @@ impl Executor {
             backoff: Backoff::default(),
             inherited: context.shared.notifications.transitions(),
             compared_configuration: None,
+            inherited_restarts: BTreeSet::new(),
         }
     }
 

@@ -182,6 +182,7 @@ impl Executor {
     }
 
     pub(super) fn record(&mut self, context: &mut Context, mut operation: Operation, result: CallResult, mut digests: Digests) {
+        self.follow_inherited_restart(&mut operation, &result);
         if operation.is_expected(&result) {
             self.keep_running_parameters(context, &mut operation, &mut digests);
         } else if !operation.is_probe() {

@@ -5,14 +5,32 @@
 
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
-use pengine::record::{Entry, ParameterDigest};
+use pengine::record::{Entry, OUTDATED, ParameterDigest};
 
 use super::Executor;
 use crate::core::context::Context;
 use crate::core::document::base_name;
-use crate::core::{Digests, Operation};
+use crate::core::{CallResult, Digests, Operation};
+
+/// The exit status of an agent whose instance is stopped.
+const NOT_RUNNING: i32 = 7;
 
 impl Executor {
+    /// Lets a probe show that a replica is outdated, if an earlier controller has said so. That holds until the replica ends or reloads.
+    pub(super) fn follow_inherited_restart(&mut self, operation: &mut Operation, result: &CallResult) {
+        if self.inherited_restarts.is_empty() {
+            return;
+        }
+        let replica = (base_name(&operation.resource).to_owned(), operation.node.clone());
+        let is_stopped =
+            operation.action == "stop" && result.is_success() || operation.is_probe() && result.exit_status == NOT_RUNNING;
+        if is_stopped || operation.action == "start" || operation.is_reload() {
+            self.inherited_restarts.remove(&replica);
+        } else if operation.is_probe() && self.inherited_restarts.contains(&replica) {
+            OUTDATED.clone_into(&mut operation.digest);
+        }
+    }
+
     /// Gives a successful operation the digests of its instance, if that has outdated parameters.
     pub(super) fn keep_running_parameters(&mut self, context: &mut Context, operation: &mut Operation, digests: &mut Digests) {
         let node = match operation.action.as_str() {

@@ -9,8 +9,12 @@ use crate::schedule::Schedule;
 /// The node attribute.
 pub const CORDON: &str = "cordon";
 
+pub(crate) fn is_cordoned(cluster: &Cluster, node: NodeId) -> bool {
+    cluster[node].attribute(CORDON).is_some_and(is_true)
+}
+
 fn cordoned(cluster: &Cluster) -> impl Iterator<Item = NodeId> {
-    cluster.nodes.ids().filter(|&node| cluster[node].attribute(CORDON).is_some_and(is_true))
+    cluster.nodes.ids().filter(|&node| is_cordoned(cluster, node))
 }
 
 fn is_kept_off(cluster: &Cluster, top: ResourceId, node: NodeId) -> bool {

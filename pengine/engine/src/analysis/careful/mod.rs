@@ -27,9 +27,11 @@ mod restarted_primaries;
 mod second_primaries;
 mod step;
 mod surplus_primaries;
+mod unawaited_starts;
 mod unfenced_nodes;
 
 pub use cordon::CORDON;
+pub(crate) use cordon::is_cordoned;
 pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed_promotion};
 pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
@@ -38,10 +40,11 @@ pub use placement::{AssignmentChange, AvoidableLoss, MAKE_ROOM, PREEMPTION, Relo
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
+pub use unawaited_starts::UnawaitedStart;
 
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
-pub use crate::model::{ASSIGNED, MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
+pub use crate::model::{ASSIGNED, AWAITS_TRIAL, MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
 use crate::model::{BanReason, Cluster, PinReason, Precautions, Settings};
 use crate::schedule::{Planner, Schedule, Snapshot, schedule, schedule_stored};
 

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use super::unawaited_starts::UnawaitedStart;
 use super::{PlanStep, StepWork, Verb, probes_first};
 use crate::cib::Cib;
 use crate::model::{Action, ActionKey, Places, Task};
@@ -30,6 +31,9 @@ pub struct Plan {
     /// The remote and guest nodes whose connections a promotion doesn't wait for, by primitive.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub unawaited_remotes: Places,
+    /// The starts under way that a promotion doesn't wait for.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub unawaited_starts: Vec<UnawaitedStart>,
 }
 
 /// The inputs of the steps of a plan, by the numbers of the steps.
@@ -83,6 +87,7 @@ impl Schedule<'_> {
         Plan {
             swapping: self.selection.swapping.iter().map(|&leaf| self.run[leaf].id.clone()).collect(),
             unawaited_remotes: probes_first::unawaited_remotes(self.run.cib, &self.run.cluster),
+            unawaited_starts: self.unawaited_starts(),
             ..self.transition().into()
         }
     }
@@ -98,6 +103,7 @@ impl From<Transition> for Plan {
             migration_limit: limit("migration-limit"),
             swapping: Vec::new(),
             unawaited_remotes: Places::new(),
+            unawaited_starts: Vec::new(),
         }
     }
 }

@@ -39,6 +39,12 @@ impl NodeDiagnosis {
         };
         let mut passages = Vec::from_iter(awaited_daemons_passage(&self.troubles.awaited));
         passages.push(Passage::new(PassageKind::Sentence, format!("{} is {state}.", self.node)));
+        if self.is_cordoned {
+            passages.push(Passage::new(
+                PassageKind::Sentence,
+                "It is cordoned, so it keeps its resources and gets no new ones.".to_owned(),
+            ));
+        }
         let mut chains = self.chains.clone();
         // The first line has said that already.
         chains.retain(|chain| !chain.is_plain_state());

@@ -3,10 +3,11 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 use smol_str::SmolStr;
 
+use crate::model::{ASSIGNED, AWAITS_TRIAL};
 use crate::read::history::failure_attributes::is_special;
 
 /// How the names of node attributes begin that are about one resource.
-const RESOURCE_ATTRIBUTES: [&str; 4] = ["fail-count-", "last-failure-", "master-", crate::model::ASSIGNED];
+const RESOURCE_ATTRIBUTES: [&str; 5] = ["fail-count-", "last-failure-", "master-", ASSIGNED, AWAITS_TRIAL];
 
 /// Returns a name without the number of an instance, and without an operation: `web` for `web:1#start_0`.
 pub(super) fn stem(name: &str) -> &str {

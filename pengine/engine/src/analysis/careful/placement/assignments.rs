@@ -97,26 +97,33 @@ impl Schedule<'_> {
     /// What a controller has to store before it carries out this careful decision.
     #[must_use]
     pub fn assignment_changes(&self) -> Vec<AssignmentChange> {
+        let mut changes = self.trial_changes();
         // An excerpt is a careful decision only if it changes no assignment.
-        if self.is_excerpt() {
-            return Vec::new();
+        if !self.is_excerpt() {
+            changes.extend(self.attribute_changes(ASSIGNED, self.assignments()));
         }
-        let (cluster, mut wanted, mut changes) = (&self.run.cluster, self.assignments(), Vec::new());
+        changes
+    }
+
+    /// What gives the online nodes exactly these attributes with a prefix. They are by node and primitive.
+    pub(super) fn attribute_changes<'s>(
+        &'s self,
+        prefix: &str,
+        mut wanted: BTreeMap<(NodeId, &'s str), String>,
+    ) -> Vec<AssignmentChange> {
+        let (cluster, mut changes) = (&self.run.cluster, Vec::new());
         for (id, node) in cluster.nodes.iter().filter(|(_, node)| node.is_online_clean()) {
             for (name, value) in node.attributes.iter() {
-                let Some(primitive) = name.strip_prefix(ASSIGNED) else { continue };
+                let Some(primitive) = name.strip_prefix(prefix) else { continue };
                 let new = wanted.remove(&(id, primitive));
                 if new.as_deref() != Some(value.as_str()) {
                     changes.push(AssignmentChange { node: node.name.clone(), name: name.to_string(), value: new });
                 }
             }
         }
-        for ((node, primitive), value) in wanted {
-            changes.push(AssignmentChange {
-                node: cluster[node].name.clone(),
-                name: format!("{ASSIGNED}{primitive}"),
-                value: Some(value),
-            });
+        for ((node, primitive), value) in wanted.into_iter().filter(|&((node, _), _)| cluster[node].is_online_clean()) {
+            let name = format!("{prefix}{primitive}");
+            changes.push(AssignmentChange { node: cluster[node].name.clone(), name, value: Some(value) });
         }
         changes
     }
@@ -140,7 +147,6 @@ impl Schedule<'_> {
                 found.insert((node, name), text(Claim::Assigned, &needs_text(cluster, leaf)));
             }
         }
-        found.retain(|&(node, _), _| cluster[node].is_online_clean());
         found
     }
 

@@ -24,6 +24,7 @@ pub(super) mod rebalance;
 mod rolling;
 mod scores;
 mod search;
+mod trials;
 mod units;
 
 pub use assignments::AssignmentChange;
@@ -60,7 +61,7 @@ impl Schedule<'_> {
         let is_unsettled = |leaf: ResourceId| {
             let resource = &cluster[leaf];
             let is_promotion_due = resource.next_role == Role::Promoted && resource.role != Role::Promoted;
-            let rolls = run.history.outdated.contains(&leaf) && cluster.replica_rules(leaf).min_available > 0;
+            let rolls = run.history.outdated.contains_key(&leaf) && cluster.replica_rules(leaf).min_available > 0;
             resource.active_on != resource.assigned.as_slice()
                 || is_promotion_due
                 || rolls

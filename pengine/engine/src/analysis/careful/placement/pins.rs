@@ -124,6 +124,7 @@ pub(super) fn are_met(precautions: &Precautions, run: &SchedulerState<'_>) -> bo
     // A reservation may keep a primitive on the node that the run has taken from it.
     let is_as_foreseen = |leaf: ResourceId| !cluster.competes(leaf) || foreseen_node(run, leaf) == cluster[leaf].assigned;
     precautions.held_replicas.is_empty()
+        && run.history.outdated.keys().all(|&leaf| !precautions.awaited_trials.contains_key(&cluster[leaf].xml_id))
         && precautions.instance_counts.is_empty()
         && precautions.next_primaries.is_empty()
         && cluster.resources.ids().filter(|&leaf| cluster[leaf].is_primitive()).all(|leaf| is_met(leaf) && is_as_foreseen(leaf))

@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 use super::assignments::Claim;
 use super::fleet::{Home, UnitKind};
 use super::ledger::Ledger;
+use super::trials::{awaits_trial, note_waiting};
 use crate::analysis::record::Entry;
-use crate::cib::ElementRef;
 use crate::model::{BanReason, Cluster, Deferred, NodeId, Precautions, ResourceId, Role, SchedulerState, Task};
 
 /// Adds the holds of all clones that have a minimum.
@@ -19,13 +19,17 @@ pub(super) fn hold_replicas(ledger: &Ledger<'_>, run: &SchedulerState<'_>, preca
         let UnitKind::Clone(clone) = unit.kind else { continue };
         let mut running = Vec::from_iter(unit.homes.iter().filter(|home| runs(home)));
         let is_proven = |home: &&Home| is_proven(run, clone, home);
+        let is_waiting = |home: &Home| leaves_on(cluster, clone, home.node).any(|leaf| awaits_trial(run, leaf, home.node));
         // Those at the front are held longest.
-        running.sort_by_cached_key(|home| (!is_proven(home), !home.is_primary, std::cmp::Reverse(&cluster[home.node].name)));
+        running.sort_by_cached_key(|home| {
+            (!is_proven(home), !home.is_primary, !is_waiting(home), std::cmp::Reverse(&cluster[home.node].name))
+        });
         let (staying, mut leaving): (Vec<&Home>, Vec<&Home>) =
             running.into_iter().partition(|home| ledger.instance_on(at, home.node).is_some());
         // After a refresh or a maintenance, a replica serves although its history has no monitor. It neither counts nor restarts until it has.
         let (staying, unproven): (Vec<&Home>, Vec<&Home>) = staying.into_iter().partition(is_proven);
-        for home in unproven.iter().filter(|home| home.is_outdated) {
+        let unproven = Vec::from_iter(unproven.into_iter().filter(|home| home.is_outdated));
+        for home in &unproven {
             hold(cluster, clone, home.node, Deferred::Restart, precautions);
         }
         leaving.retain(|home| ledger.retiring.contains(&(at, home.node)) || may_outstay_standby(run, clone, home.node));
@@ -43,17 +47,24 @@ pub(super) fn hold_replicas(ledger: &Ledger<'_>, run: &SchedulerState<'_>, preca
         let outdated = Vec::from_iter(staying.iter().copied().filter(|home| home.is_outdated));
         let unchecked = Vec::from_iter(staying.iter().copied().filter(is_unchecked));
         let mut due = (staying.len() + leaving.into_iter().filter(is_proven).count()).saturating_sub(unit.min_available);
-        if outdated.len() + unchecked.len() == staying.len() {
-            // Until one replica has proved the new version, no second one is risked for it.
-            let has_failed = staying.len() < wanted_count(cluster, clone) && has_failures(cluster, clone);
-            due = due.min(usize::from(coming == 0 && !has_failed));
+        // Until one replica has proved the new version, no second one is risked for it.
+        let is_untried = outdated.len() + unchecked.len() == staying.len();
+        let has_failed = is_untried && staying.len() < wanted_count(cluster, clone) && has_failures(cluster, clone);
+        if is_untried {
+            due = due.min(usize::from(coming == 0 && !has_failed && !outdated.last().is_some_and(|home| is_waiting(home))));
         }
         if outdated.first().is_some_and(|home| home.is_primary) && (outdated.len() > 1 || coming > 0) {
             due = due.min(outdated.len() - 1);
         }
-        for home in outdated.iter().take(outdated.len().saturating_sub(due)).chain(&unchecked) {
+        let held = &outdated[..outdated.len().saturating_sub(due)];
+        for home in held.iter().chain(&unchecked) {
             hold(cluster, clone, home.node, Deferred::Restart, precautions);
         }
+
+        let has_trial = due > 0 || coming > unproven.len() || has_failed;
+        let waiting = held.iter().chain(&unproven).filter(|home| is_untried && (has_trial || is_waiting(home)));
+        let waiting = Vec::from_iter(waiting.map(|home| home.node));
+        note_waiting(run, clone, &waiting, precautions);
     }
 }
 
@@ -145,12 +156,7 @@ fn has_monitor(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
 }
 
 fn has_passed_monitor(run: &SchedulerState<'_>, leaf: ResourceId, node: NodeId) -> bool {
-    let states = run.cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    let states = states.filter(|state| state.attr("uname").is_some_and(|name| name.eq_ignore_ascii_case(&run[node].name)));
-    let lists = states.flat_map(|state| state.children_named("lrm")).flat_map(ElementRef::children);
-    let Some(history) = lists.flat_map(ElementRef::children).find(|history| history.id() == Some(&run[leaf].xml_id)) else {
-        return false;
-    };
+    let Some(history) = run.history_on(leaf, node) else { return false };
     // A promotion ends the monitor of the old role, but the replica goes on serving.
     let has_changed_role = Entry::last_in(history).is_some_and(|last| last.is_successful("promote"));
     let last_call = Entry::all_in(history).filter(|entry| entry.interval_ms() == 0).map(|entry| entry.call()).max();

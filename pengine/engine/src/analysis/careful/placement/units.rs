@@ -255,7 +255,7 @@ impl<'c> Builder<'c, '_> {
                 home.is_healthy &= cluster.healthy_node(leaf) == Some(node) && !is_stopping;
                 home.is_starting |= resource.start_pending;
                 home.is_primary |= resource.role == Role::Promoted;
-                home.is_outdated |= self.run.history.outdated.contains(&leaf);
+                home.is_outdated |= self.run.history.outdated.contains_key(&leaf);
                 home.is_fixed |= !resource.managed || resource.blocked;
             }
         }

@@ -3,7 +3,7 @@
 use super::super::context::{ExplainContext, with_causes};
 use super::super::{FORMAT, NodeCondition, Part, Unknown, Verdict};
 use super::{Chain, Observation, Tool, Troubles, Wait};
-use crate::analysis::careful::{Policy, decide};
+use crate::analysis::careful::{Policy, decide, is_cordoned};
 use crate::cib::Cib;
 use crate::model::{ResourceId, Role, Settings, Task};
 use crate::schedule::Snapshot;
@@ -23,6 +23,9 @@ pub struct NodeDiagnosis {
     pub is_member: bool,
     /// Whether the plan fences it.
     pub is_fenced: bool,
+    /// Whether it keeps its resources, and gets no new ones.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "std::ops::Not::not"))]
+    pub is_cordoned: bool,
     /// Why it is fenced, or can't run resources.
     pub chains: Vec<Chain>,
     /// Whether its fencing is possible, and what keeps its resources from leaving.
@@ -69,6 +72,7 @@ pub fn diagnose_node(cib: &Cib, settings: &Settings, name: &str) -> Result<NodeD
         condition: if is_unconnected { NodeCondition::Offline } else { context.condition(node) },
         is_member: run[node].online && !is_unconnected,
         is_fenced: context.fencing_of(node).is_some_and(|action| context.verdict_of(action) == Verdict::Planned),
+        is_cordoned: Policy::of(cib) == Policy::Careful && is_cordoned(&run.cluster, node),
         observations: context.observations_of_node(node, &chains),
         chains,
         waits,
