@@ -110,12 +110,6 @@ impl<'c> Snapshot<'c> {
         self.place().plan().select()
     }
 
-    /// Only compares the parameters of what runs with the configured ones.
-    pub(crate) fn compared(mut self) -> SchedulerState<'c> {
-        configuration_changes::check_all(&mut self.run);
-        self.run
-    }
-
     /// Decides where everything has to be.
     #[must_use]
     pub fn place(self) -> Placement<'c> {

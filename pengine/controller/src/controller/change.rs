@@ -298,6 +298,7 @@ impl Controller {
     /// The change names something unknown, gives the configuration an error, or would do harm now. Then nothing changes.
     pub fn apply(&mut self, now: Time, change: Change) -> Result<(), Error> {
         self.state.clock.set(now);
+        self.state.admit_nodes();
         self.state.apply(change)
     }
 

@@ -39,12 +39,23 @@ pub enum Event {
     Leaving { node: String },
     /// Rules with dates and hours use this time zone from now on. Before the first such event, they use UTC.
     TimeZone(TimeZone),
+    /// A node that has just joined lists all resources that may be active on it, even in part. All others count as stopped there without
+    /// a probe. This needs [`inventories`](pengine::config::ConfigBuilder::inventories) in the configuration.
+    ///
+    /// Send it after the [`Event::Members`] that has the node. The node counts as offline until then, but at most for ten seconds. After
+    /// that, all resources are probed there, and a late inventory is ignored.
+    Inventory { node: String, resources: Vec<String> },
 }
 
 impl Event {
     /// Makes an [`Event::Members`].
     pub fn members(online: impl IntoIterator<Item = impl ToString>, quorum: bool) -> Self {
         Self::Members { online: online.into_iter().map(|node| node.to_string()).collect(), quorum }
+    }
+
+    /// Makes an [`Event::Inventory`].
+    pub fn inventory(node: &str, resources: impl IntoIterator<Item = impl ToString>) -> Self {
+        Self::Inventory { node: node.to_owned(), resources: resources.into_iter().map(|name| name.to_string()).collect() }
     }
 
     /// Makes an [`Event::PromotionScore`].
@@ -56,8 +67,12 @@ impl Event {
 
 impl State {
     pub(super) fn handle(&mut self, event: Event) -> Result<(), Error> {
+        if !matches!(event, Event::Members { .. } | Event::Inventory { .. }) {
+            self.admit_nodes();
+        }
         match event {
             Event::Members { online, quorum } => return self.set_members(&online, quorum),
+            Event::Inventory { node, resources } => return self.note_inventory(&node, resources),
             // The next poll does what is due.
             Event::Tick => {}
             Event::TimeZone(zone) => self.core.set_time_zone(self.clock.now(), &zone),

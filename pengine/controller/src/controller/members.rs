@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use super::inventories::Arrivals;
 use super::{Error, Input, Notice, State};
 use crate::core::{Core, CoreInput, Member, Membership, NodeList};
 use crate::worker::{Host, StartedInstance};
@@ -21,6 +22,8 @@ pub(super) struct Members {
     away: BTreeMap<String, Vec<StartedInstance>>,
     /// The nodes that were fenced while they had a worker.
     fenced: BTreeSet<String>,
+    #[serde(default)]
+    pub(super) arrivals: Arrivals,
 }
 
 impl Members {
@@ -56,19 +59,50 @@ impl State {
     }
 
     pub(super) fn set_members(&mut self, online: &[String], quorum: bool) -> Result<(), Error> {
-        let mut members = online.iter().map(|name| self.configured_node(name)).collect::<Result<Vec<Member>, Error>>()?;
+        let configured = BTreeMap::from_iter(self.core.configured_members().map(|node| (node.name.to_ascii_lowercase(), node)));
+        let find =
+            |name: &String| configured.get(&name.to_ascii_lowercase()).cloned().ok_or_else(|| Error::UnknownNode(name.clone()));
+        let mut members = online.iter().map(find).collect::<Result<Vec<Member>, Error>>()?;
         members.sort_by(|first, second| first.name.cmp(&second.name));
         members.dedup();
-        self.members.reported = Some(Membership { members, quorum });
+        let membership = Membership { members, quorum };
+        self.members.arrivals.keep_members(&membership);
+        if let Some(wait_ms) = self.core.inventory_wait_ms() {
+            let known = self.members.reported.iter().flat_map(|known| &known.members);
+            let known = BTreeSet::from_iter(known.map(|node| node.name.as_str()));
+            for node in membership.members.iter().filter(|node| !known.contains(node.name.as_str())) {
+                self.members.arrivals.add(&node.name, self.clock.now().monotonic_ms + wait_ms);
+            }
+        }
+        self.members.reported = Some(membership);
         self.follow_members().into_iter().for_each(|input| self.run(input));
         Ok(())
+    }
+
+    pub(super) fn note_inventory(&mut self, node: &str, resources: Vec<String>) -> Result<(), Error> {
+        if self.core.inventory_wait_ms().is_none() {
+            return Err(Error::refused("inventories are not in use; add inventories() to the configuration"));
+        }
+        let reported = self.members.reported.iter().flat_map(|reported| &reported.members);
+        let Some(member) = reported.into_iter().find(|member| member.name.eq_ignore_ascii_case(node)) else {
+            return Err(Error::Offline(self.configured_node(node)?.name));
+        };
+        self.members.arrivals.note_inventory(&member.name, resources, self.clock.now().monotonic_ms);
+        Ok(())
+    }
+
+    /// Lets the nodes join that have sent their inventories, or are too late with them.
+    pub(super) fn admit_nodes(&mut self) {
+        if self.members.arrivals.release(self.clock.now().monotonic_ms) {
+            self.follow_members().into_iter().for_each(|input| self.run(input));
+        }
     }
 
     /// The next input that brings the core and the workers closer to the reported members.
     pub(super) fn follow_members(&mut self) -> Option<Input> {
         if let Some(membership) = self.untold_membership() {
             for node in membership.members.iter().filter(|node| !self.was_told_of(&node.name)).cloned().collect::<Vec<_>>() {
-                self.core.forget_histories_on(&node.name);
+                self.core.forget_histories_on(&node, self.members.arrivals.take(&node.name));
             }
             self.core.stay_among(&membership);
             self.members.told = Some(membership.clone());
@@ -97,10 +131,14 @@ impl State {
     /// The members, if the core doesn't have them yet. A node that returns waits for the end of its fencing, which may still hit it.
     fn untold_membership(&self) -> Option<Membership> {
         let reported = self.members.reported.as_ref().filter(|&reported| Some(reported) != self.members.told.as_ref())?;
-        let may_join = |node: &&Member| self.was_told_of(&node.name) || !self.core.is_being_fenced(&node.name);
+        let may_join = |node: &&Member| {
+            !self.members.arrivals.is_waiting(&node.name)
+                && (!self.core.is_being_fenced(&node.name) || self.was_told_of(&node.name))
+        };
         let membership =
             Membership { members: reported.members.iter().filter(may_join).cloned().collect(), quorum: reported.quorum };
-        (Some(&membership) != self.members.told.as_ref()).then_some(membership)
+        let is_early = !self.members.are_known() && membership.members.is_empty() && !reported.members.is_empty();
+        (Some(&membership) != self.members.told.as_ref() && !is_early).then_some(membership)
     }
 
     fn retire_worker(&mut self, node: &str) {

@@ -5,6 +5,7 @@ mod clients;
 mod error;
 mod event;
 mod for_scenarios;
+mod inventories;
 mod job;
 mod job_list;
 mod members;
@@ -161,7 +162,7 @@ impl Controller {
     /// Whether the controller has done all that it can. Only monitors go on. [`Status::problems`] says whether all is well.
     #[must_use]
     pub fn is_settled(&self) -> bool {
-        self.state.core.is_settled()
+        self.state.core.is_settled() && self.state.members.arrivals.deadline().is_none()
     }
 
     /// The present configuration, with all changes that were made. During a rollout, it also tells [`Self::new`] which replicas have
@@ -192,10 +193,12 @@ fn on_no_node() -> Settings {
 impl State {
     /// When something is due, in milliseconds. Nothing is before the first membership.
     fn next_timer(&self) -> Option<u64> {
-        self.deadline().into_iter().chain(self.jobs.deadline()).min().filter(|_| self.members.are_known())
+        let own = self.deadline().into_iter().chain(self.jobs.deadline()).min().filter(|_| self.members.are_known());
+        own.into_iter().chain(self.members.arrivals.deadline()).min()
     }
 
     fn poll_job(&mut self) -> Option<Job> {
+        self.admit_nodes();
         let now = self.clock.now();
         // A job that has waited for a caller may be out of date, and one tick may make the next one due.
         let may_tick =

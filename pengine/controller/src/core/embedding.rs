@@ -4,15 +4,19 @@
 use std::collections::BTreeSet;
 
 use pengine::Cib;
-use pengine::cib::ElementRef;
+use pengine::cib::{ElementRef, is_true};
 use pengine::config::Config;
+use pengine::record::{PROBE_BY_INVENTORY, inventory};
 
 use super::executor::ExecutorInput;
 use super::fencing::FencerInput;
 use super::journal::Journal;
 use super::known_nodes::configured_nodes;
 use super::status_change::{SHUTDOWN_LOCK, StatusChange, histories_in, node_state, node_states};
-use super::{Core, Member, Membership, RemoteState, SharedChange, StateChange};
+use super::{ClusterOption, Core, Member, Membership, RemoteState, SharedChange, StateChange};
+
+/// After so many milliseconds, a node that has sent no inventory joins without one.
+const INVENTORY_WAIT_MS: u64 = 10_000;
 
 impl Core {
     /// Nobody wants the inputs of transitions, so the core doesn't write them.
@@ -100,14 +104,28 @@ impl Core {
         self.route();
     }
 
-    /// Drops what is known of a node that comes back, except locks, so that it is probed (NODE-37).
-    pub(crate) fn forget_histories_on(&mut self, node: &str) {
+    /// Drops what is known of a node that comes back, except locks, so that it is probed (NODE-37). If it has listed what may be
+    /// active on it, only that is (NODE-97).
+    pub(crate) fn forget_histories_on(&mut self, member: &Member, listed: Option<Vec<String>>) {
+        let node = member.name.as_str();
         let histories = node_state(self.document().cib(), node).into_iter().flat_map(histories_in);
         let unlocked = histories.filter(|history| history.attr(SHUTDOWN_LOCK).is_none());
         let names: Vec<String> = unlocked.filter_map(ElementRef::id).map(str::to_owned).collect();
         if !names.is_empty() {
             self.context.change_state(StateChange::HistoriesRemoved { node: node.to_owned(), names });
         }
+        if listed.is_some() || node_state(self.document().cib(), node).and_then(inventory).is_some() {
+            let change = StatusChange::Inventory { node: node.to_owned(), id: member.id.clone(), names: listed };
+            self.context.share(SharedChange::Status(change));
+        }
+    }
+
+    /// How long a node that joins may take to send its inventory, in milliseconds. None if inventories are not in use. The node must be
+    /// a member before a starting cluster fences it.
+    pub(crate) fn inventory_wait_ms(&self) -> Option<u64> {
+        self.document().named_option(&[PROBE_BY_INVENTORY]).filter(|value| is_true(value))?;
+        let dead_time_ms = self.document().time_ms(ClusterOption::DcDeadtime).map_or(u64::MAX, u64::from);
+        Some(INVENTORY_WAIT_MS.min(dead_time_ms / 2))
     }
 
     /// The configuration had these nodes before. A new one needs no fencing (NODE-2), and a removed one no state (NODE-41).

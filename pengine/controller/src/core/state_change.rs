@@ -202,7 +202,10 @@ fn forget(section: &mut StatusSection<'_>, primitives: &[String], node: Option<&
             }
         }
         if what == Forget::History {
-            primitives.iter().for_each(|primitive| forget_failures(section, primitive, Some(&at)));
+            for primitive in primitives {
+                forget_failures(section, primitive, Some(&at));
+                section.add_to_inventory(state, primitive);
+            }
         }
     }
 }

@@ -45,6 +45,8 @@ pub enum StatusChange {
     QuorumPanic(bool),
     /// The state of a remote node changes. Only nodes that run remote nodes can read this.
     Remote { node: String, change: RemoteChange },
+    /// A node that joins has listed the primitives that may be active on it, or has not. Only an embedded controller has this.
+    Inventory { node: String, id: String, names: Option<Vec<String>> },
 }
 
 impl StatusChange {
@@ -90,6 +92,13 @@ impl StatusChange {
                 if let Some(state) = node_state(cib, node).map(ElementRef::element_id) {
                     cib.tree_mut().remove(state);
                 }
+            }
+            Self::Inventory { node, id, names } => {
+                let mut section = StatusSection::new(cib, false);
+                if let Ok(state) = section.node_state(node, Some(id)) {
+                    section.set_inventory(state, names.as_deref());
+                }
+                section.finish();
             }
             Self::Remote { node, change } => change.apply(cib, node),
             Self::QuorumPanic(panics) => set(cib, cib.root().element_id(), QUORUM_PANIC, panics.then_some("1")),

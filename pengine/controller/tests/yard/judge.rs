@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::transition::Work;
 
-use super::hosts::{Hosts, Phase, places};
-use super::services::{CPU, MEM, Service, Shape, service_of, zone_of};
+use pengine_test_world::yard::hosts::{Hosts, Phase, places};
+use pengine_test_world::yard::services::{CPU, MEM, Service, Shape, service_of, zone_of};
 
 #[derive(Default)]
 pub struct Judge {

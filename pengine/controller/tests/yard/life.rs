@@ -11,9 +11,9 @@ use pengine::transition::Work;
 use pengine_controller::{Change, Controller, Outcome, Status};
 use pengine_testing::sample;
 
-use super::hosts::Sim;
 use super::judge::Judge;
-use super::services::{self, CPU, MEM, Service, Shape};
+use pengine_test_world::yard::hosts::Sim;
+use pengine_test_world::yard::services::{self, CPU, MEM, Service, Shape};
 
 /// What a life is like.
 #[derive(Debug, Clone, Copy)]
@@ -23,10 +23,11 @@ struct Setting {
     priorities: i32,
     /// Clones are spread, and have a minimum.
     has_rules: bool,
+    has_inventories: bool,
     fencing: Fencing,
 }
 
-const USUAL: Setting = Setting { fill: 60, priorities: 3, has_rules: false, fencing: Fencing::ByCaller };
+const USUAL: Setting = Setting { fill: 60, priorities: 3, has_rules: false, has_inventories: false, fencing: Fencing::ByCaller };
 /// How many events one life has. Then another fleet is drawn.
 const EVENTS: u64 = 250;
 /// The one harm that is tolerated, in one of 200 episodes.
@@ -237,6 +238,7 @@ impl Life {
 
     fn begin(seed: u64, setting: Setting) -> Self {
         let config = services::base(9).fencing(setting.fencing);
+        let config = if setting.has_inventories { config.inventories() } else { config };
         let (judge, predicted, predicted_loss, removed, to_clean) = Default::default();
         let (sim, rng) = (Sim::new(config.clone()), Rng::with_seed(seed));
         let mut life =
@@ -344,6 +346,12 @@ fn a_full_fleet_of_equals() {
 #[test]
 fn a_fleet_with_spreading_and_minimums() {
     assert_harmless(Setting { fill: 70, priorities: 1, has_rules: true, ..USUAL });
+}
+
+/// NODE-97: hosts list what they run, and nothing else is probed.
+#[test]
+fn a_fleet_with_inventories() {
+    assert_harmless(Setting { fill: 85, has_inventories: true, ..USUAL });
 }
 
 #[test]

@@ -1,8 +1,7 @@
 //! An orchestrator of many tenants' services on simulated hosts, with a judge that sees only these hosts.
 
-mod hosts;
+mod inventories;
 mod judge;
 mod life;
 mod replicas;
 mod room;
-mod services;

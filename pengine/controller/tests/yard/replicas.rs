@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use pengine::audit::Scenario;
-use pengine::config::{Config, Promotion, Resource, Score, secs};
+use pengine::config::{Config, ConfigBuilder, Promotion, Resource, Score, promote, promoted, secs, start};
 use pengine::transition::Work;
-use pengine_controller::{Change, Controller, Error, Loss, Outcome};
+use pengine_controller::{Change, Controller, Error, Event, Loss, Outcome};
 
-use super::hosts::{Sim, places};
 use super::room::{hosts, job, problems};
-use super::services::{base, zone_of};
+use pengine_test_world::yard::hosts::{Phase, Sim, places};
+use pengine_test_world::yard::services::{base, zone_of};
 
 fn web(replicas: u32) -> Resource {
     Resource::new("web").parameter("version", 1).monitor(secs(10)).instances(replicas)
@@ -83,7 +83,7 @@ fn only_a_limit_leaves_a_replica_down_and_only_a_rebalance_moves_one() {
 fn the_audit_tries_the_loss_of_each_zone() {
     let config = base(3).resource(web(3).spread_over("zone"));
     assert!(Sim::new(config.clone()).controller.audit().sound);
-    let nodes = ["a01", "a02"].map(|name| super::services::node(name, 1, 1));
+    let nodes = ["a01", "a02"].map(|name| pengine_test_world::yard::services::node(name, 1, 1));
     let verdict = Sim::new(config.nodes(nodes)).controller.audit();
     assert!(!verdict.sound && verdict.to_text().contains("zone a fails"), "{}", verdict.to_text());
     let is_of_zone = |scenario: &Scenario| matches!(scenario, Scenario::DomainFailure { .. });
@@ -130,6 +130,7 @@ fn a_bad_version_stays_halted_when_its_node_leaves() {
         sim.set_member("a", false);
         assert_eq!(sim.settled(), "fence a");
         assert!(problems(&sim).concat().contains("web waits to restart on b and c"), "{:?}", problems(&sim));
+        assert_eq!(sim.change(Change::refresh("web")), "");
         sim.fault = Box::new(|_| None);
         let retry = if has_failed { Change::parameter("web", "version", 3) } else { Change::cleanup("web") };
         assert_eq!(sim.change(retry), "stop web on b, start web on b, stop web on c, start web on c");
@@ -251,6 +252,110 @@ fn a_failover_does_not_wait_for_a_start_that_is_under_way() {
         let story = sim.settled();
         assert_eq!((sim.places("db").len(), story.matches("start").count()), (4, 2), "{story}");
     }
+}
+
+/// A database with an address at its primary, and a fourth replica that is 5 seconds into a start of 400.
+fn with_slow_start(more: impl FnOnce(ConfigBuilder) -> ConfigBuilder) -> (Sim, String) {
+    let config = with_address(base(6).resource(database("db").timeout(secs(900)).spread_over("zone")));
+    let mut sim = Sim::new(more(config));
+    sim.delay = |work| matches!(work, Work::Start { resource, .. } if resource == "db").then_some(secs(400));
+    sim.run(secs(5), false, &mut |_, _| {});
+    sim.apply(Change::scale("db", 4)).unwrap();
+    sim.run(secs(5), false, &mut |_, _| {});
+    let starting = sim.hosts.iter().find(|(_, host)| host.procs.get("db") == Some(&Phase::Starting)).unwrap().0.clone();
+    (sim, starting)
+}
+
+fn with_address(config: ConfigBuilder) -> ConfigBuilder {
+    config.resource(Resource::new("ip")).colocate("ip", promoted("db"), Score::MUST).order(promote("db"), start("ip"))
+}
+
+/// NODE-96: whatever else happens to the starting replica or to the histories, the address follows each switchover.
+#[test]
+fn switchovers_go_on_beside_a_slow_start() {
+    let disturbances: [fn(&mut Sim, &str); 4] = [
+        |_, _| {},
+        |sim, starting| sim.event(Event::promotion_score("db", starting, Some(500))).unwrap(),
+        |sim, starting| sim.apply(Change::standby(starting, true)).unwrap(),
+        |sim, _| sim.apply(Change::refresh("ip")).unwrap(),
+    ];
+    for (index, disturb) in disturbances.into_iter().enumerate() {
+        let (mut sim, starting) = with_slow_start(|config| config);
+        disturb(&mut sim, &starting);
+        for host in sim.places("db").into_iter().cycle().skip(1).take(4) {
+            sim.apply(Change::move_to("db", &host)).unwrap();
+            sim.run(secs(20), false, &mut |_, _| {});
+            assert_eq!((sim.primary("db"), sim.places("ip")), (Some(host.clone()), vec![host]), "{index}: {}", sim.story());
+        }
+        sim.settled();
+    }
+}
+
+#[test]
+fn what_is_ordered_after_the_replicas_waits_for_a_slow_start() {
+    let backup = Resource::new("backup").stopped();
+    let (mut sim, _) = with_slow_start(|config| config.resource(backup).order(start("db"), start("backup")));
+    sim.apply(Change::start("backup")).unwrap();
+    sim.set_member(&sim.primary("db").unwrap(), false);
+    sim.run(secs(60), false, &mut |_, _| {});
+    assert_eq!((sim.places("ip").len(), sim.places("backup").len()), (1, 0), "{}", sim.story());
+    sim.settled();
+    assert_eq!(sim.places("backup").len(), 1);
+}
+
+/// New parameters clear a failure, but not before the stop (EXEC-24).
+#[test]
+fn an_old_replica_that_fails_during_a_rollout_is_recovered_at_once() {
+    for is_primary in [true, false] {
+        let mut sim = Sim::new(base(3).resource(database("db").timeout(secs(900)).parameter("version", 1).min_available(2)));
+        sim.delay = |work| matches!(work, Work::Start { .. }).then_some(secs(200));
+        sim.run(secs(5), false, &mut |_, _| {});
+        sim.apply(Change::parameter("db", "version", 2)).unwrap();
+        sim.run(secs(10), false, &mut |_, _| {});
+        let victim = sim.places("db").into_iter().find(|host| (sim.primary("db").as_ref() == Some(host)) == is_primary).unwrap();
+        sim.story();
+        sim.crash("db", &victim);
+        sim.run(secs(20), false, &mut |_, _| {});
+        let story = sim.story();
+        assert!(story.contains(&format!("stop db on {victim}")) && story.matches("stop").count() == 1, "{story}");
+        assert!(sim.primary("db").is_some_and(|primary| primary != victim), "{story}");
+        sim.settled();
+        assert_eq!(sim.places("db").len(), 3);
+    }
+}
+
+/// NODE-93: the replacements may need a long time to copy the data.
+#[test]
+fn a_drained_primary_serves_until_it_has_a_successor() {
+    for count in [1, 3] {
+        let mut sim =
+            Sim::new(with_address(base(6).resource(database("db").instances(count).timeout(secs(900)).min_available(1))));
+        sim.delay = |work| matches!(work, Work::Start { resource, .. } if resource == "db").then_some(secs(200));
+        let (drained, primary) = (sim.places("db"), sim.primary("db").unwrap());
+        for host in &drained {
+            sim.apply(Change::standby(host, true)).unwrap();
+        }
+        sim.run(secs(190), false, &mut |_, _| {});
+        assert_eq!((sim.primary("db"), sim.places("ip")), (Some(primary.clone()), vec![primary]), "{}", sim.story());
+        let story = sim.settled();
+        assert!(sim.places("ip").len() == 1 && sim.places("db").iter().all(|host| !drained.contains(host)), "{story}");
+    }
+}
+
+#[test]
+fn a_new_controller_restarts_a_primary_that_has_only_handed_its_role_over() {
+    let mut sim = Sim::new(base(3).resource(database("db").parameter("version", 1).min_available(2)));
+    let primary = sim.primary("db").unwrap();
+    sim.apply(Change::parameter("db", "version", 2)).unwrap();
+    while sim.primary("db").is_some() {
+        sim.run(Duration::from_millis(1), false, &mut |_, _| {});
+    }
+    sim.drop_jobs();
+    sim.story();
+    sim.controller = Controller::new(&sim.controller.config(), sim.now).unwrap();
+    sim.report_members();
+    let story = sim.settled();
+    assert!(story.contains(&format!("stop db on {primary}")) && story.matches("stop").count() == 1, "{story}");
 }
 
 /// The slowest replica may have the newest data (NODE-96).

@@ -4,8 +4,8 @@ use pengine::config::{Config, ConfigBuilder, Fencing, Node, Preemption, Resource
 use pengine::transition::Work;
 use pengine_controller::{Change, Controller, Error, Loss, Outcome};
 
-use super::hosts::Sim;
-use super::services::{Service, Shape, base};
+use pengine_test_world::yard::hosts::Sim;
+use pengine_test_world::yard::services::{Service, Shape, base};
 
 /// Hosts with this much memory each.
 pub fn hosts(names: &[&str], memory: u32) -> ConfigBuilder {

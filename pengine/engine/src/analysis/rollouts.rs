@@ -3,8 +3,11 @@
 
 use std::collections::BTreeSet;
 
+use super::record::entry_with_parameters;
 use crate::cib::{Cib, ElementRef};
 use crate::model::{MIN_AVAILABLE, Settings};
+use crate::read::history::digests::{DigestComparison, compare_digests};
+use crate::read::history::entry::HistoryEntry;
 use crate::schedule::Snapshot;
 
 /// The attribute of `status` that lists them as `PRIMITIVE@NODE`.
@@ -22,10 +25,14 @@ impl Cib {
         if !pairs.any(|pair| pair.attr("name") == Some(MIN_AVAILABLE)) {
             return Replicas::new();
         }
-        let run = Snapshot::read(self, settings).compared();
-        let mut found = Replicas::new();
-        for &leaf in run.history.outdated.keys().filter(|&&leaf| run.cluster.replica_rules(leaf).min_available > 0) {
-            found.extend(run[leaf].active_on.iter().map(|&node| (run[leaf].xml_id.clone(), run[node].name.clone())));
+        let (mut run, mut found) = (Snapshot::read(self, settings).run, Replicas::new());
+        for leaf in run.cluster.resources.ids() {
+            let &[node] = &run[leaf].active_on[..] else { continue };
+            let history = run.history_on(leaf, node).filter(|_| run.cluster.replica_rules(leaf).min_available > 0);
+            let Some(entry) = history.and_then(entry_with_parameters).filter(|_| !run[leaf].start_pending) else { continue };
+            if compare_digests(&mut run, leaf, node, &HistoryEntry::read(entry)) != DigestComparison::Match {
+                found.insert((run[leaf].xml_id.clone(), run[node].name.clone()));
+            }
         }
         found
     }

@@ -109,6 +109,7 @@ pub const OTHER_OPTIONS: &[KnownOption] = &[
     option("make-room", "false", Boolean, "Let pengined move healthy resources if another one would otherwise stay down"),
     option("preemption", "lower-priority", Word(&["lower-priority", "never"]), "Whether pengined stops resources of lower priority for one that fits nowhere"),
     option("admission", "any", Admission, "Let pengined refuse a change unless it fits ('fits'), or survives the loss of a node ('host') or a domain ('domain:ATTRIBUTE')"),
+    option("probe-by-inventory", "false", Boolean, "Let an embedded controller probe only what a node lists when it joins"),
     option("cluster-recheck-interval", "15min", Interval, "How often the scheduler runs even if nothing has changed"),
     option("election-timeout", "2min", Interval, "How long the election of a coordinator may take"),
     option("shutdown-escalation", "20min", Interval, "How long a node that shuts down waits for its resources"),

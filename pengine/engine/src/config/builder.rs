@@ -153,6 +153,12 @@ impl ConfigBuilder {
         self.option(crate::analysis::careful::PREEMPTION, preemption.as_str())
     }
 
+    /// Lets each node that joins list what may be active on it, with an inventory event. The controller then probes only that there, and
+    /// not each resource. A large fleet needs this.
+    pub fn inventories(self) -> Self {
+        self.option(crate::analysis::record::PROBE_BY_INVENTORY, true)
+    }
+
     /// Sets any of Pacemaker's cluster options.
     pub fn option(mut self, name: impl Into<String>, value: impl ToString) -> Self {
         self.options.set(name, value);

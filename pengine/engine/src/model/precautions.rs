@@ -33,6 +33,8 @@ pub struct Precautions {
     pub instance_counts: BTreeMap<String, u32>,
     /// The nodes where replicas will start once another one is promoted, by primitive.
     pub later_starts: Places,
+    /// The nodes in standby where primaries keep their role until a successor serves, by clone.
+    pub outstaying_primaries: Places,
     /// The nodes that win a tie of promotion scores, by clone.
     pub next_primaries: Places,
     /// The primitives that are left alone, because a live migration was refused.
@@ -124,6 +126,8 @@ pub enum BanReason {
     Switchover,
     /// The primary there has to restart, and gives its role to another node first.
     DueRestart,
+    /// The replica there is still starting, which can take long.
+    Starting,
 }
 
 /// A primary that stays, and the resource that holds it.
@@ -163,6 +167,11 @@ impl Precautions {
         self.pins.get(resource).is_some_and(|pin| pin.reason != PinReason::Limited)
     }
 
+    /// Whether they ban a primitive from a node for this reason.
+    pub fn is_banned(&self, reason: BanReason, primitive: &str, node: &str) -> bool {
+        self.bans.get(&reason).and_then(|places| places.get(primitive)).is_some_and(|nodes| nodes.contains(node))
+    }
+
     /// Whether a replica waits for its turn to restart or to leave.
     pub fn holds_replica(&self, primitive: &str, node: &str) -> bool {
         self.held_replicas.get(primitive).is_some_and(|nodes| nodes.contains_key(node))
@@ -193,8 +202,11 @@ impl Precautions {
 impl BanReason {
     /// The role that is banned. None means all roles.
     pub fn role(self) -> Option<Role> {
-        matches!(self, Self::FailedPromotion | Self::HeldPrimary | Self::ColdStart | Self::Switchover | Self::DueRestart)
-            .then_some(Role::Promoted)
+        matches!(
+            self,
+            Self::FailedPromotion | Self::HeldPrimary | Self::ColdStart | Self::Switchover | Self::DueRestart | Self::Starting
+        )
+        .then_some(Role::Promoted)
     }
 
     /// What lists of scores show in place of a constraint's id.
@@ -212,6 +224,7 @@ impl BanReason {
             Self::Cordon => "pengine:cordon",
             Self::Switchover => "pengine:rebalance",
             Self::DueRestart => "pengine:due-restart",
+            Self::Starting => "pengine:starting",
         }
     }
 
@@ -230,6 +243,7 @@ impl BanReason {
             Self::Cordon,
             Self::Switchover,
             Self::DueRestart,
+            Self::Starting,
         ];
         all.into_iter().find(|reason| reason.label() == id).or_else(|| Self::of_old_id(id))
     }

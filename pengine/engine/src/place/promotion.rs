@@ -10,7 +10,7 @@ use crate::place::colocation::merge::Merge;
 use crate::place::instance_order::sort_for_promotion;
 use crate::place::instances::{count, reset_counts};
 use crate::place::primitive::is_frozen;
-use crate::place::promotion_score::promotion_score;
+use crate::place::promotion_score::{agent_score, promotion_score};
 use crate::place::state::PlacementState;
 
 /// Adds the promotion scores to the scores of the instances, so that they go where they can be promoted (INST-30).
@@ -78,6 +78,11 @@ fn set_priority(run: &mut PlacementState<'_>, clone: ResourceId, instance: Resou
     }
     if let Some(node) = run.cluster.single_assigned_node(instance) {
         match run.cluster.next_role_of(instance) {
+            // The node's standby must not hide the agent's score.
+            Role::Unknown | Role::Started if outstays_standby(run, clone, node) => {
+                let scores = run.cluster.leaves(instance).into_iter().filter_map(|leaf| agent_score(run, leaf, node));
+                run[instance].priority = scores.reduce(|sum, score| sum + score).map_or(-1, Score::value);
+            }
             Role::Unknown | Role::Started => {
                 run[instance].priority = promotion_score(run, instance, node).unwrap_or(-1);
             }
@@ -89,10 +94,18 @@ fn set_priority(run: &mut PlacementState<'_>, clone: ResourceId, instance: Resou
             let primary = run[id].primary;
             apply(run, instance, primary, id);
         }
+        if outstays_standby(run, clone, node) && run[instance].priority >= 0 {
+            run[instance].priority = Score::INFINITY.value();
+        }
     }
     let is_promoted = run.cluster.next_role_of(instance) == Role::Promoted;
     let priority = run[instance].priority;
     run[instance].promotion_priority = if is_promoted { Score::INFINITY.value() } else { priority };
+}
+
+/// Whether a careful decision keeps the primary on a node in standby, because no replica could take over yet (NODE-93).
+fn outstays_standby(run: &SchedulerState<'_>, clone: ResourceId, node: NodeId) -> bool {
+    run.precautions.outstaying_primaries.get(&run[clone].id).is_some_and(|nodes| nodes.contains(&run[node].name))
 }
 
 /// Adds the location constraints for the promoted role that name the node (INST-41.4).
@@ -177,7 +190,8 @@ fn node_to_promote_on(run: &SchedulerState<'_>, clone: ResourceId, resource: Res
     }
     let is_launched = run.cluster.launcher_of(node).is_none_or(|launcher| run[launcher].assigned.is_some());
     let has_room = run.cluster.allowed[clone].get(node).is_some_and(|entry| entry.count < node_max);
-    let fits = run[resource].priority >= 0 && run[node].is_available() && is_launched && has_room;
+    let is_open = run[node].is_available() || outstays_standby(run, clone, node);
+    let fits = run[resource].priority >= 0 && is_open && is_launched && has_room;
     fits.then_some(node)
 }
 

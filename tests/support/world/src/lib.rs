@@ -1,6 +1,8 @@
 //! Simulated machines around a controller. They panic if a job would do harm.
 #![allow(missing_docs, clippy::unwrap_used, clippy::panic)]
 
+pub mod yard;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 

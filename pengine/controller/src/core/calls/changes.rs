@@ -8,7 +8,7 @@ use pengine::record::{Parts, guest_of, is_made_for};
 use pengine_control::{Change, Lifetime, NodeChange, ResourceChange};
 
 use super::Next;
-use super::cleanup::{cleanup_changes, note_cleanup};
+use super::cleanup::{cleanup_changes, end_failed_trials, note_cleanup};
 use super::restart::check_restarts;
 use crate::core::attributes::drop_waiting_value;
 use crate::core::change::{Editor, Forget, describe, primitives_below, refuse_bundle_maintenance};
@@ -80,6 +80,7 @@ fn make_requested_state_change(context: &mut Context, change: StateChange, by: &
         StateChange::Attribute { node, name, .. } if name == TERMINATE => context.tell(FencerInput::RetryNow(node.clone())),
         StateChange::Forgotten { primitives, what: Forget::History, node } => {
             note_cleanup(context, primitives, node.as_deref());
+            end_failed_trials(context, primitives);
             return cleanup_changes(context, primitives, node.as_deref())
                 .into_iter()
                 .for_each(|change| clean_or_postpone(context, change));

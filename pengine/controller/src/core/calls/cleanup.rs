@@ -58,14 +58,17 @@ pub(super) fn note_cleanup(context: &mut Context, primitives: &[String], node: O
     context.tell(FencerInput::DevicesCleanedUp(primitives.to_vec()));
     forget_failed_starts(context, node, |primitive| primitives.iter().any(|known| known == primitive));
     loops::note_cleanup(context, primitives, node);
-    // The records of a failed trial are on the other nodes, so a cleanup of one node ends them all (NODE-93).
+    if node.is_none() {
+        postpone_cleanup(context, primitives);
+    }
+}
+
+/// Lets the next replica try a version that has failed. The records are on the other nodes, so a cleanup of one node ends them all (NODE-93).
+pub(super) fn end_failed_trials(context: &mut Context, primitives: &[String]) {
     for name in primitives.iter().map(|primitive| format!("{AWAITS_TRIAL}{primitive}")) {
         for waiting in nodes_with_attribute(context.document.cib(), &name) {
             set_transient_attribute(context, &waiting, &name, None);
         }
-    }
-    if node.is_none() {
-        postpone_cleanup(context, primitives);
     }
 }
 

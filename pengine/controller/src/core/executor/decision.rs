@@ -10,7 +10,7 @@ use pengine_control::Happening;
 
 use super::actions::cancel_unwanted_delayed;
 use super::due_restarts::review_due_restarts;
-use super::failure_counts::clears_that_hide_failures;
+use super::failure_counts::clearing_after_stops;
 use super::independence::{BusyResource, independent_part, without_uncounted_room};
 use super::last_primaries::{Primaries, mark_cold_starts, note_primaries};
 use super::migrations::{end_rebalance, give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
@@ -235,8 +235,7 @@ fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
     let has_probes = context.document.named_option(&["enable-startup-probes"]).and_then(pengine::cib::parse_bool) != Some(false);
     let is_unguarded = |step: &PlanStep| step.verb == Verb::Promote || (step.verb == Verb::Start && !has_probes);
     let plan = plan.without(|step| is_unguarded(step) && has_unseen_pending_node(context));
-    let hiding = clears_that_hide_failures(context, &plan);
-    plan.without(|step| starts_departed_guest(context, step) || hiding.contains(&step.id))
+    clearing_after_stops(context, plan).without(|step| starts_departed_guest(context, step))
 }
 
 fn publish_warnings(context: &mut Context, of_engine: Vec<String>) {

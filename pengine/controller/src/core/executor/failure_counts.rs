@@ -56,23 +56,31 @@ impl Executor {
     }
 }
 
-/// The actions that would forget the failure of an instance which can't be stopped yet. The scheduler plans them for new
-/// parameters. The instance would then look healthy, because its monitor reports only a changed result (EXEC-24).
-pub(super) fn clears_that_hide_failures(context: &Context, plan: &Plan) -> BTreeSet<u32> {
-    let clears = || plan.steps.iter().filter(|step| matches!(step.work, StepWork::ClearFailures));
-    if clears().next().is_none() {
-        return BTreeSet::new();
+/// Forgets the failure of an active instance only when that has stopped. The scheduler clears it for new parameters. If the stop is then
+/// left out or interrupted, the instance would look healthy, because its monitor reports only a changed result (EXEC-24).
+pub(super) fn clearing_after_stops(context: &Context, mut plan: Plan) -> Plan {
+    let is_clear = |step: &PlanStep| matches!(step.work, StepWork::ClearFailures);
+    if !plan.steps.iter().any(is_clear) {
+        return plan;
     }
     let active = context.active_in(context.document.cib());
     let failed = active.iter().filter(|instance| instance.failed && !instance.blocked);
-    let mut stuck: BTreeSet<(&str, &str)> =
+    let failed: BTreeSet<(&str, &str)> =
         failed.flat_map(|instance| instance.nodes.iter().map(|node| (base_name(&instance.name), node.name.as_str()))).collect();
-    if plan.steps.iter().all(|step| step.fencing().is_none()) {
-        for stopped in plan.steps_of(Verb::Stop).filter_map(place_of) {
-            stuck.remove(&stopped);
+    let has_fencing = plan.steps.iter().any(|step| step.fencing().is_some());
+    let mut left_out = BTreeSet::new();
+    for index in 0..plan.steps.len() {
+        let clear = &plan.steps[index];
+        let Some(place) = place_of(clear).filter(|place| is_clear(clear) && failed.contains(place)) else { continue };
+        let stop = plan.steps_of(Verb::Stop).find(|stop| place_of(stop) == Some(place) && !has_fencing).map(|stop| stop.id);
+        match stop {
+            // Waiting for a stop that waits for this step would never end.
+            Some(stop) if plan.inputs().reach(&[stop]).contains(&clear.id) => {}
+            Some(stop) => plan.steps[index].inputs.push(stop),
+            None => _ = left_out.insert(clear.id),
         }
     }
-    clears().filter(|clear| place_of(clear).is_some_and(|place| stuck.contains(&place))).map(|clear| clear.id).collect()
+    plan.without(|step| left_out.contains(&step.id))
 }
 
 /// Whether the last result of an instance of a resource on a node is a failed stop.

@@ -5,7 +5,7 @@
 
 use pengine::Snapshot;
 use pengine::cib::ElementRef;
-use pengine::record::{Entry, OUTDATED, ParameterDigest};
+use pengine::record::{OUTDATED, ParameterDigest, entry_with_parameters};
 
 use super::Executor;
 use crate::core::context::Context;
@@ -57,16 +57,6 @@ impl Executor {
         // The present transition may lack the restart. It need not be interrupted for that.
         self.timer.request(context.now, 0, &format!("{} runs with outdated parameters", operation.resource));
     }
-}
-
-/// The newest result that says which parameters an instance has.
-fn entry_with_parameters(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
-    let tells = |entry: &Entry<'_>| {
-        matches!(entry.operation(), "monitor" | "start" | "promote" | "demote" | "migrate_from")
-            && entry.interval_ms() == 0
-            && entry.has_exit_status()
-    };
-    Entry::all_in(history).filter(tells).max_by_key(Entry::call).map(|entry| entry.element())
 }
 
 fn partial_digest(entry: ElementRef<'_>, names: &str, digest: &str) -> Option<ParameterDigest> {

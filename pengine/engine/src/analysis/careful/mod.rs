@@ -27,7 +27,6 @@ mod restarted_primaries;
 mod second_primaries;
 mod step;
 mod surplus_primaries;
-mod unawaited_starts;
 mod unfenced_nodes;
 
 pub use cordon::CORDON;
@@ -36,11 +35,10 @@ pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed
 pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
-pub use placement::{AssignmentChange, AvoidableLoss, MAKE_ROOM, PREEMPTION, Relocation};
+pub use placement::{AssignmentChange, AvoidableLoss, MAKE_ROOM, PREEMPTION, Relocation, UnawaitedStart};
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
-pub use unawaited_starts::UnawaitedStart;
 
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};

@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use super::unawaited_starts::UnawaitedStart;
-use super::{PlanStep, StepWork, Verb, probes_first};
+use super::{PlanStep, StepWork, UnawaitedStart, Verb, probes_first};
 use crate::cib::Cib;
 use crate::model::{Action, ActionKey, Places, Task};
 use crate::schedule::Schedule;

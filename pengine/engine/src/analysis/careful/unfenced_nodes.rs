@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::node_states;
-use crate::analysis::record::{FAILED_FENCING, LossRecord};
+use crate::analysis::record::{FAILED_FENCING, LossRecord, inventory};
 use crate::cib::{Cib, ElementRef};
 use crate::model::{Cluster, Discovery, NodeId, Places, Precautions};
 use crate::read::history::matching::base_name;
@@ -31,9 +31,14 @@ fn never_probed(cluster: &Cluster, node: NodeId) -> impl Iterator<Item = &str> {
 
 /// The primitives that can't be active on a lost node.
 fn stopped_on<'c>(cib: &'c Cib, cluster: &'c Cluster, node: NodeId, record: &LossRecord) -> BTreeSet<&'c str> {
-    let states = node_states(cib).filter(|state| state.attr("uname") == Some(&cluster[node].name));
+    let states = || node_states(cib).filter(|state| state.attr("uname") == Some(&cluster[node].name));
     let (mut stopped, mut doubtful) = (BTreeSet::from_iter(never_probed(cluster, node)), BTreeSet::new());
-    for history in states.flat_map(ElementRef::descendants).filter(|element| element.name() == "lrm_resource") {
+    if let Some(listed) = states().find_map(inventory) {
+        let listed = BTreeSet::from_iter(listed);
+        let primitives = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive());
+        stopped.extend(primitives.map(|(_, resource)| resource.xml_id.as_str()).filter(|name| !listed.contains(name)));
+    }
+    for history in states().flat_map(ElementRef::descendants).filter(|element| element.name() == "lrm_resource") {
         let kind = if LossRecord::shows_stopped(history) { &mut stopped } else { &mut doubtful };
         kind.extend(history.id().map(base_name));
     }

@@ -192,6 +192,17 @@ impl<'c> Entry<'c> {
     }
 }
 
+/// The newest result that says which parameters an instance has.
+#[must_use]
+pub fn entry_with_parameters(history: ElementRef<'_>) -> Option<ElementRef<'_>> {
+    let tells = |entry: &Entry<'_>| {
+        matches!(entry.operation(), "monitor" | "start" | "promote" | "demote" | "migrate_from")
+            && entry.interval_ms() == 0
+            && entry.has_exit_status()
+    };
+    Entry::all_in(history).filter(tells).max_by_key(Entry::call).map(|entry| entry.element())
+}
+
 /// The element with the last result in a history.
 #[must_use]
 pub fn last_entry(history: ElementRef<'_>) -> Option<ElementRef<'_>> {

@@ -5,6 +5,7 @@ use rustc_hash::FxHashMap;
 use super::configured_nodes::ConfiguredNodes;
 use super::histories::{Histories, HistoryId, lists};
 use crate::cib::{Cib, ElementId, ElementRef, Tree, edit, is_true, parse_integer, xml_id};
+use crate::read::history::known::is_quiet;
 
 /// A value for digests that matches no parameters.
 pub const OUTDATED: &str = "outdated";
@@ -288,6 +289,10 @@ impl<'c> StatusSection<'c> {
     /// Removes the history of a resource on a node.
     pub fn remove_history(&mut self, state: ElementId, name: &str) {
         if let Some(history) = self.histories.find(self.tree, state, name) {
+            // A missing history must not pass for a stopped resource.
+            if !is_quiet(self.history_element(history)) {
+                self.add_to_inventory(state, name);
+            }
             self.tree.remove(self.histories.element(history));
             self.updates += 1;
         }

@@ -1,6 +1,7 @@
 //! Reads the status section: tickets, node states, and operation histories (`docs/behaviour/02-cluster-state.md`).
 
 pub mod attributes;
+pub mod inventory;
 pub mod membership;
 pub mod remote;
 pub mod tickets;
@@ -19,6 +20,7 @@ use crate::read::status::membership::Membership;
 pub fn read(run: &mut SchedulerState<'_>) {
     read_states(run);
     read_histories(run);
+    inventory::read(run);
     stop_failed_containers(run);
     update_remote_nodes(run);
 }

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
-use crate::model::{ASSIGNED, Cluster, NodeId, ResourceId, Role};
+use crate::model::{ASSIGNED, BanReason, Cluster, NodeId, ResourceId, Role};
 use crate::schedule::Schedule;
 
 /// A transient attribute that a controller has to set or remove, so that later decisions keep this one's choices. That is no reason for
@@ -25,6 +25,8 @@ pub struct AssignmentChange {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Claim {
     Assigned,
+    /// It is starting beside replicas that were up before.
+    Joining,
     /// Among equal scores, it is the one to be promoted.
     Primary,
     /// It has to go, but keeps its room until its replacement serves.
@@ -33,8 +35,13 @@ pub(super) enum Claim {
     Leaving,
 }
 
-const WORDS: [(Claim, &str); 4] =
-    [(Claim::Assigned, "assigned"), (Claim::Primary, "primary"), (Claim::Retiring, "retiring"), (Claim::Leaving, "leaving")];
+const WORDS: [(Claim, &str); 5] = [
+    (Claim::Assigned, "assigned"),
+    (Claim::Joining, "joining"),
+    (Claim::Primary, "primary"),
+    (Claim::Retiring, "retiring"),
+    (Claim::Leaving, "leaving"),
+];
 
 impl Claim {
     pub fn stays(self) -> bool {
@@ -55,7 +62,7 @@ impl<'c> Assignment<'c> {
         WORDS.iter().find_map(|&(claim, word)| Some(Self { claim, granted: value.strip_prefix(word)? }))
     }
 
-    fn of(cluster: &'c Cluster, leaf: ResourceId, node: NodeId) -> Option<Self> {
+    pub fn of(cluster: &'c Cluster, leaf: ResourceId, node: NodeId) -> Option<Self> {
         Self::parse(cluster[node].attribute(&format!("{ASSIGNED}{}", cluster[leaf].xml_id))?)
     }
 
@@ -139,6 +146,14 @@ impl Schedule<'_> {
             for &node in resource.active_on.iter().filter(|&&node| run.own_score(leaf, node).is_some()) {
                 found.entry((node, name)).or_insert_with(|| text(Claim::Leaving, ""));
             }
+            // A replica that has to leave is still starting, and later decisions must not wait for it either.
+            for &node in resource
+                .active_on
+                .iter()
+                .filter(|&&node| run.precautions.is_banned(BanReason::Starting, name, &cluster[node].name))
+            {
+                found.entry((node, name)).or_insert_with(|| text(Claim::Joining, &needs_text(cluster, leaf)));
+            }
             // What can't start yet gets no assignment. Otherwise all would go to the first node that joins a new cluster.
             if let Some(node) = resource.assigned.filter(|&node| self.will_be_on(leaf, node)) {
                 found.insert((node, name), text(self.claim_of(leaf, node), &needs_text(cluster, leaf)));
@@ -162,6 +177,8 @@ impl Schedule<'_> {
         };
         if precautions.keeps_leaving_replica(&cluster[leaf].xml_id, &cluster[node].name) {
             Claim::Retiring
+        } else if precautions.is_banned(BanReason::Starting, &cluster[leaf].xml_id, &cluster[node].name) {
+            Claim::Joining
         } else if cluster[clone].promotable && is_chosen() {
             Claim::Primary
         } else {

@@ -24,6 +24,7 @@ pub(super) mod rebalance;
 mod rolling;
 mod scores;
 mod search;
+mod slow_starts;
 mod trials;
 mod units;
 
@@ -33,6 +34,7 @@ use fleet::Fleet;
 use ledger::Ledger;
 pub use placer::MAKE_ROOM;
 pub use preemption::PREEMPTION;
+pub use slow_starts::UnawaitedStart;
 
 use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Role, Task};
 use crate::schedule::Schedule;
@@ -65,6 +67,7 @@ impl Schedule<'_> {
             resource.active_on != resource.assigned.as_slice()
                 || is_promotion_due
                 || rolls
+                || slow_starts::joining_node(run, leaf).is_some()
                 || run.is_crowded_out(leaf)
                 || resource.assigned.is_some_and(|node| !assignments::is_granted(cluster, leaf, node))
         };

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::fleet::{Unit, UnitKind};
 use super::ledger::Ledger;
 use super::modelling::foreseen_node;
-use super::{primaries, rolling};
+use super::{primaries, rolling, slow_starts};
 use crate::model::{Cluster, NodeId, Pin, PinReason, Precautions, ResourceId, SchedulerState};
 
 /// The precautions of a run, with all that the placer adds.
@@ -13,6 +13,7 @@ pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Prec
     let mut precautions = run.precautions.clone();
     rolling::hold_replicas(ledger, run, &mut precautions);
     rolling::hold_for_promotions(ledger, &mut precautions);
+    slow_starts::pass_over_starting_replicas(run, &mut precautions);
     precautions.next_primaries = primaries::choose(ledger);
     let keeps_room = !ledger.promoting.is_empty() || ledger.fleet.units.iter().any(|unit| unit.kind == UnitKind::Reserved);
     for (at, unit) in ledger.fleet.units.iter().enumerate().filter(|(_, unit)| unit.kind != UnitKind::Reserved) {
@@ -124,6 +125,7 @@ pub(super) fn are_met(precautions: &Precautions, run: &SchedulerState<'_>) -> bo
     // A reservation may keep a primitive on the node that the run has taken from it.
     let is_as_foreseen = |leaf: ResourceId| !cluster.competes(leaf) || foreseen_node(run, leaf) == cluster[leaf].assigned;
     precautions.held_replicas.is_empty()
+        && precautions.bans == run.precautions.bans
         && run.history.outdated.keys().all(|&leaf| !precautions.awaited_trials.contains_key(&cluster[leaf].xml_id))
         && precautions.instance_counts.is_empty()
         && precautions.next_primaries.is_empty()

@@ -10,7 +10,9 @@ use super::fleet::{Home, UnitKind};
 use super::ledger::Ledger;
 use super::trials::{awaits_trial, note_waiting};
 use crate::analysis::record::Entry;
+use crate::cib::Score;
 use crate::model::{BanReason, Cluster, Deferred, NodeId, Precautions, ResourceId, Role, SchedulerState, Task};
+use crate::place::promotion_score::agent_score;
 
 /// Adds the holds of all clones that have a minimum.
 pub(super) fn hold_replicas(ledger: &Ledger<'_>, run: &SchedulerState<'_>, precautions: &mut Precautions) {
@@ -19,7 +21,10 @@ pub(super) fn hold_replicas(ledger: &Ledger<'_>, run: &SchedulerState<'_>, preca
         let UnitKind::Clone(clone) = unit.kind else { continue };
         let mut running = Vec::from_iter(unit.homes.iter().filter(|home| runs(home)));
         let is_proven = |home: &&Home| is_proven(run, clone, home);
-        let is_waiting = |home: &Home| leaves_on(cluster, clone, home.node).any(|leaf| awaits_trial(run, leaf, home.node));
+        let is_waiting = |home: &Home| {
+            let mut outdated = leaves_on(cluster, clone, home.node).filter(|leaf| run.history.outdated.contains_key(leaf));
+            home.is_outdated && outdated.all(|leaf| awaits_trial(run, leaf, home.node))
+        };
         // Those at the front are held longest.
         running.sort_by_cached_key(|home| {
             (!is_proven(home), !home.is_primary, !is_waiting(home), std::cmp::Reverse(&cluster[home.node].name))
@@ -39,6 +44,12 @@ pub(super) fn hold_replicas(ledger: &Ledger<'_>, run: &SchedulerState<'_>, preca
             let supports = if cluster[home.node].standby { supports(cluster, clone) } else { BTreeSet::new() };
             for held in supports.into_iter().chain([clone]) {
                 hold(cluster, held, home.node, Deferred::Departure, precautions);
+            }
+            if home.is_primary
+                && cluster[home.node].standby
+                && !staying.iter().any(|other| may_be_promoted(run, clone, other.node))
+            {
+                keep_primary(run, clone, home.node, precautions);
             }
         }
 
@@ -65,6 +76,36 @@ pub(super) fn hold_replicas(ledger: &Ledger<'_>, run: &SchedulerState<'_>, preca
         let waiting = held.iter().chain(&unproven).filter(|home| is_untried && (has_trial || is_waiting(home)));
         let waiting = Vec::from_iter(waiting.map(|home| home.node));
         note_waiting(run, clone, &waiting, precautions);
+    }
+}
+
+fn may_be_promoted(run: &SchedulerState<'_>, clone: ResourceId, node: NodeId) -> bool {
+    let scores = leaves_on(&run.cluster, clone, node).filter_map(|leaf| agent_score(run, leaf, node));
+    scores.fold(run.cluster.location_score(clone, node, Some(Role::Promoted)), |sum, score| sum + score) > Score::ZERO
+}
+
+/// Lets a primary on a node in standby go on serving, with the resources that follow it, such as its address.
+fn keep_primary(run: &SchedulerState<'_>, clone: ResourceId, node: NodeId, precautions: &mut Precautions) {
+    let cluster = &run.cluster;
+    precautions.outstaying_primaries.entry(cluster[clone].id.clone()).or_default().insert(cluster[node].name.clone());
+    let (mut held, mut open) = (&supports(cluster, clone) | &BTreeSet::from([clone]), vec![clone]);
+    while let Some(next) = open.pop() {
+        for colocation in cluster.tree_of(next).into_iter().flat_map(|part| &cluster[part].with_this).map(|&id| &cluster[id]) {
+            let follower = cluster.top_of(colocation.dependent);
+            let may_stay = |leaf: ResourceId| {
+                cluster.is_single(leaf)
+                    && cluster.healthy_node(leaf) == Some(node)
+                    && run.score_if_available(leaf, node).is_some()
+            };
+            if colocation.score == Score::INFINITY
+                && cluster.leaves(follower).into_iter().all(may_stay)
+                && supports(cluster, follower).is_subset(&held)
+                && held.insert(follower)
+            {
+                hold(cluster, follower, node, Deferred::Departure, precautions);
+                open.push(follower);
+            }
+        }
     }
 }
 

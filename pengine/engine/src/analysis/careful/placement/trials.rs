@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::AssignmentChange;
-use crate::model::{AWAITS_TRIAL, NodeId, Precautions, ResourceId, SchedulerState};
+use crate::model::{ASSIGNED, AWAITS_TRIAL, NodeId, Precautions, ResourceId, SchedulerState};
 use crate::schedule::Schedule;
 
 /// Whether a primitive has a record on a node for the parameters that it is to get.
@@ -40,6 +40,16 @@ impl Schedule<'_> {
             let primitive = run[leaf].xml_id.as_str();
             for &node in run[leaf].active_on.iter().filter(|_| !run.precautions.awaited_trials.contains_key(primitive)) {
                 wanted.extend(awaits_trial(run, leaf, node).then(|| ((node, primitive), digest.clone())));
+            }
+        }
+        // Neither does a refresh, during which only its assignment shows a replica.
+        for (id, node) in run.cluster.nodes.iter() {
+            for (name, digest) in node.attributes.iter() {
+                let Some(primitive) = name.strip_prefix(AWAITS_TRIAL) else { continue };
+                let is_known = |leaf: ResourceId| run[leaf].xml_id == primitive && run[leaf].known_on.contains(id);
+                if node.attribute(&format!("{ASSIGNED}{primitive}")).is_some() && !run.cluster.resources.ids().any(is_known) {
+                    wanted.insert((id, primitive), digest.to_string());
+                }
             }
         }
         self.attribute_changes(AWAITS_TRIAL, wanted)

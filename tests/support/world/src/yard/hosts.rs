@@ -32,6 +32,10 @@ pub struct Sim {
     pub controller: Controller,
     pub now: Time,
     pub hosts: Hosts,
+    /// Each host that joins says what it runs.
+    pub sends_inventories: bool,
+    /// How many probes there were.
+    pub probes: usize,
     trace: Vec<Work>,
     /// These override how long a job takes, and how it ends.
     pub delay: fn(&Work) -> Option<Duration>,
@@ -47,7 +51,7 @@ fn is_recurring(work: &Work) -> bool {
 
 impl Sim {
     /// The hosts already run these resources. Nothing has been probed yet.
-    fn cold(config: ConfigBuilder, running: &[(&str, &str)]) -> Self {
+    pub fn cold(config: ConfigBuilder, running: &[(&str, &str)]) -> Self {
         let (config, now) = (config.build().unwrap_or_else(|error| panic!("{error}")), Time::from_secs(1_700_000_000));
         let mut hosts: Hosts =
             config.nodes().map(|node| (node.name().to_owned(), Host { member: true, ..Host::default() })).collect();
@@ -55,9 +59,11 @@ impl Sim {
             hosts.get_mut(*host).unwrap().procs.insert((*resource).to_owned(), Phase::Running);
         }
         let mut sim = Self {
+            sends_inventories: config.cib().root().descendants().any(|pair| pair.attr("name") == Some("probe-by-inventory")),
             controller: Controller::new(&config, now).unwrap(),
             now,
             hosts,
+            probes: 0,
             trace: Vec::new(),
             delay: |_| None,
             fault: Box::new(|_| None),
@@ -84,13 +90,23 @@ impl Sim {
         self.controller.apply(self.now, change)
     }
 
-    fn event(&mut self, event: Event) -> Result<(), Error> {
+    pub fn event(&mut self, event: Event) -> Result<(), Error> {
         self.controller.handle(self.now, event)
     }
 
+    /// Tells a new controller of all hosts.
     pub fn report_members(&mut self) {
-        let members = Event::members(self.hosts.iter().filter(|(_, host)| host.member).map(|(name, _)| name), true);
-        self.event(members).unwrap();
+        self.report_joining(|_| true);
+    }
+
+    fn report_joining(&mut self, joins: impl Fn(&str) -> bool) {
+        let members = || self.hosts.iter().filter(|(_, host)| host.member);
+        let mut events = vec![Event::members(members().map(|(name, _)| name), true)];
+        let joining = members().filter(|(name, _)| self.sends_inventories && joins(name));
+        events.extend(joining.map(|(name, host)| Event::inventory(name, host.procs.keys())));
+        for event in events {
+            self.event(event).unwrap();
+        }
     }
 
     pub fn set_member(&mut self, host: &str, member: bool) {
@@ -99,7 +115,7 @@ impl Sim {
             self.queue.retain(|_, job| job.work().node() != host || matches!(job.work(), Work::Fence { .. }));
             self.busy = self.queue.values().filter(|job| !is_recurring(job.work())).count();
         }
-        self.report_members();
+        self.report_joining(|name| name == host);
     }
 
     /// Ends the jobs of a controller that is gone.
@@ -147,7 +163,7 @@ impl Sim {
     /// Runs for some time, or until all is settled. Says whether it is.
     pub fn run(&mut self, time: Duration, until_settled: bool, watcher: Watcher<'_>) -> bool {
         let end = self.now + time;
-        for _ in 0..5_000_000 {
+        for _ in 0..50_000_000 {
             while let Some(job) = self.controller.poll_job() {
                 self.begin(job, watcher);
             }
@@ -174,6 +190,7 @@ impl Sim {
 
     fn begin(&mut self, job: Job, watcher: Watcher<'_>) {
         let work = job.work();
+        self.probes += usize::from(matches!(work, Work::Monitor { interval: None, .. }));
         let usual_ms = match work {
             Work::Monitor { .. } => self.rng.u64(10..60),
             _ => {

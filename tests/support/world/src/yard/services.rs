@@ -125,7 +125,7 @@ impl Service {
 }
 
 /// Hosts are called like `a00`, `b03`: the letter is their zone.
-fn host_names(count: usize) -> Vec<String> {
+pub fn host_names(count: usize) -> Vec<String> {
     let mut names: Vec<String> =
         (0..count).map(|at| format!("{}{:02}", (b'a' + (at % ZONES) as u8) as char, at / ZONES)).collect();
     names.sort();
