@@ -20,8 +20,11 @@ use crate::transition::{self, DotOptions, Transition};
 pub(crate) use configuration::Configuration;
 #[cfg(feature = "check")]
 pub(crate) use partial::pieces_apart_from;
-pub(crate) use partial::{Baseline, Excerpt, Missing, Surroundings, TRIES};
+pub(crate) use partial::{
+    Baseline, ComponentId, Components, Excerpt, Missing, SECTIONS, Surroundings, TRIES, is_divisible, names, unsettled,
+};
 pub use planner::Planner;
+pub(crate) use planner::RootContent;
 pub(crate) use trials::Trials;
 
 /// The cluster as it was read, before anything is scheduled. Reports show this state.
@@ -67,6 +70,7 @@ fn read_configuration<'c>(cib: &'c Cib, settings: &'c Settings, precautions: Pre
     if !cib.is_too_new() {
         resources::read(&mut run);
     }
+    run.cluster.fencing_device_exists |= run.precautions.beyond.is_some_and(|beyond| beyond.has_fence_device);
     run
 }
 

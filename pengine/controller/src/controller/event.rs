@@ -1,8 +1,8 @@
 //! What the caller tells a controller.
 
+use pengine::cib::TimeZone;
 use pengine::cib::edit::is_resource;
 use pengine::cib::storable::is_unprintable;
-use pengine::cib::{ElementRef, TimeZone};
 use pengine::config::CALLER_DEVICE;
 use pengine_control::{AgentRequest, Lifetime};
 use serde::{Deserialize, Serialize};
@@ -114,8 +114,7 @@ impl State {
     }
 
     fn check_element(&self, id: &str, is_meant: impl Fn(&str) -> bool) -> Result<(), Error> {
-        let mut elements = self.core.document().cib().section("resources").into_iter().flat_map(ElementRef::descendants);
-        let is_known = id != CALLER_DEVICE && elements.any(|element| element.id() == Some(id) && is_meant(element.name()));
+        let is_known = id != CALLER_DEVICE && self.core.document().resource(id).is_some_and(|element| is_meant(element.name()));
         if is_known { Ok(()) } else { Err(Error::UnknownResource(id.to_owned())) }
     }
 }

@@ -72,7 +72,7 @@ impl Problem {
             ProblemKind::Failed | ProblemKind::Unavailable if down.contains(base_name(issue.subject())) => ProblemKind::Down,
             kind => kind,
         };
-        Self { kind, subject, text: issue.what.to_string(), cause }
+        Self { kind, subject, text: issue.what.fact(), cause }
     }
 }
 

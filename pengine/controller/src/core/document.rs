@@ -4,14 +4,16 @@ use std::collections::BTreeSet;
 use std::sync::OnceLock;
 
 pub use pengine::base_name;
+use pengine::careful::{Decider, Decision, FenceReasons};
 use pengine::cib::{ElementRef, Escaped, TimeZone, is_true, write_xml};
 use pengine::record::{
     ConfiguredRemote, StatusSection, TicketStates, configured_remotes, guest_of, is_instance, is_made_for, ticket_states,
 };
-use pengine::{Cib, CibError, Planner, Schedule, Settings, TextPart};
+use pengine::{Cib, CibError, Settings, TextPart};
 use pengine_control::Version;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use super::catalog::Catalog;
 use super::input_writer::InputWriter;
 use super::option::OptionValues;
 use super::status_change::{QUORUM_PANIC, SHUTDOWN_LOCK, StatusChange, histories_in, history_in, node_state, node_states};
@@ -46,13 +48,14 @@ pub struct Document {
     unsupported: OnceLock<Vec<Unsupported>>,
     remotes: OnceLock<Vec<ConfiguredRemote>>,
     allows_migration: OnceLock<bool>,
+    catalog: OnceLock<Catalog>,
     pub(super) options: OptionValues,
 }
 
 /// The ids of the primitives that are configured.
 #[derive(Debug)]
 pub struct Primitives<'d> {
-    ids: BTreeSet<&'d str>,
+    document: &'d Document,
     /// The resources for which the scheduler makes further primitives.
     bundles_and_launchers: Vec<ElementRef<'d>>,
 }
@@ -61,8 +64,9 @@ impl Primitives<'_> {
     /// Whether one of them has an instance with this name.
     #[must_use]
     pub fn have(&self, instance: &str) -> bool {
-        self.ids.contains(instance)
-            || self.ids.contains(base_name(instance))
+        let is_primitive = |id: &str| self.document.resource(id).is_some_and(|element| element.name() == "primitive");
+        is_primitive(instance)
+            || is_primitive(base_name(instance))
             || self.bundles_and_launchers.iter().any(|&resource| is_made_for(instance, resource))
     }
 }
@@ -106,6 +110,7 @@ impl Document {
             unsupported: OnceLock::new(),
             remotes: OnceLock::new(),
             allows_migration: OnceLock::new(),
+            catalog: OnceLock::new(),
             options,
         }
     }
@@ -164,13 +169,18 @@ impl Document {
     /// The primitives that are configured.
     #[must_use]
     pub fn primitives(&self) -> Primitives<'_> {
-        let resources = || self.cib.section("resources").into_iter().flat_map(ElementRef::descendants);
-        Primitives {
-            ids: resources().filter(|element| element.name() == "primitive").filter_map(ElementRef::id).collect(),
-            bundles_and_launchers: resources()
-                .filter(|&element| element.name() == "bundle" || guest_of(element).is_some())
-                .collect(),
-        }
+        let resources = self.cib.resources().filter(|_| self.catalog().makes_nodes).into_iter().flat_map(ElementRef::descendants);
+        let bundles_and_launchers = resources.filter(|&element| element.name() == "bundle" || guest_of(element).is_some());
+        Primitives { document: self, bundles_and_launchers: bundles_and_launchers.collect() }
+    }
+
+    pub(super) fn catalog(&self) -> &Catalog {
+        self.catalog.get_or_init(|| Catalog::of(&self.cib))
+    }
+
+    /// The primitive, group, clone or bundle with this id.
+    pub(crate) fn resource(&self, id: &str) -> Option<ElementRef<'_>> {
+        self.catalog().element_of(id).map(|element| self.cib.element(element))
     }
 
     /// The remote, guest and bundle nodes that are configured.
@@ -259,14 +269,9 @@ impl Document {
         self.unsupported.get_or_init(|| unsupported(&self.cib))
     }
 
-    /// Decides for the present document, and hands the result to a function.
-    pub(super) fn decide<T>(
-        &mut self,
-        planner: &mut Planner,
-        settings: &Settings,
-        read: impl FnOnce(&mut Schedule<'_>) -> T,
-    ) -> T {
-        planner.decide(&mut self.cib, settings, read)
+    /// Decides for the present document.
+    pub(super) fn decide(&mut self, decider: &mut Decider, settings: &Settings, fence_reasons: FenceReasons) -> Decision {
+        decider.decide(&mut self.cib, settings, fence_reasons)
     }
 
     /// The document as the input of a decision at this time, in seconds since the epoch.
@@ -438,7 +443,7 @@ impl Document {
         let copied = self.cib.take_configuration_of(&next);
         self.inputs.note_configuration();
         (self.unsupported, self.options) = (OnceLock::new(), OptionValues::read(&self.cib, self.options.epoch_s()));
-        (self.remotes, self.allows_migration) = (OnceLock::new(), OnceLock::new());
+        (self.remotes, self.allows_migration, self.catalog) = Default::default();
         self.count_updates(copied + 1);
         Ok(())
     }

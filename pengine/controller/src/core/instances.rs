@@ -39,12 +39,13 @@ impl Document {
     pub(crate) fn part_with(&self, primitives: &BTreeSet<&str>, configuration: &Cib) -> Option<Cib> {
         let present = self.cib();
         let other = (!std::ptr::eq(configuration, present)).then_some(configuration);
-        let tops = || [present].into_iter().chain(other).filter_map(Cib::resources).flat_map(ElementRef::children);
-        if tops().flat_map(ElementRef::descendants).any(makes_node) {
+        let other_tops = || other.and_then(Cib::resources).into_iter().flat_map(ElementRef::children);
+        if self.catalog().makes_nodes || other_tops().flat_map(ElementRef::descendants).any(makes_node) {
             return None;
         }
         let mut related = primitives.clone();
-        for top in tops().filter(|&top| parts(top).any(|id| primitives.contains(id))) {
+        let tops = primitives.iter().filter_map(|id| self.catalog().top_of(id)).map(|top| present.element(top));
+        for top in tops.chain(other_tops().filter(|&top| parts(top).any(|id| primitives.contains(id)))) {
             related.extend(parts(top));
         }
         let part = self.part_with_configuration(configuration, &related);

@@ -14,6 +14,7 @@ mod attributes;
 mod authority;
 mod call;
 mod calls;
+mod catalog;
 pub mod change;
 mod command;
 mod configurator;

@@ -155,7 +155,7 @@ pub enum Rejection {
     NoPromotionScore { resource: String, node: String },
     #[error(
         "{UNCHANGED} the move would stop {0}, and {0} could not start again while it, or a resource that it depends on, is blocked \
-         or unmanaged. 'pengine status' shows such resources. On the command line, --force makes the move anyway"
+         or unmanaged. The status shows such resources. On the command line, --force makes the move anyway"
     )]
     StuckMove(String),
 
@@ -169,9 +169,7 @@ pub enum Rejection {
         if *has_others { "; restart the other instances individually" } else { "" }
     )]
     RestartOfHeld { resource: String, node: String, hindrance: Box<Hindrance>, has_others: bool },
-    #[error(
-        "{resource} runs in a container or virtual machine on {node}. Name that guest node instead; 'pengine status' shows it"
-    )]
+    #[error("{resource} runs in a container or virtual machine on {node}. Name that guest node instead; the status shows it")]
     RunsInGuest { resource: String, node: String },
     #[error("{resource} does not run on {node}")]
     NotRunning { resource: String, node: String },
@@ -179,7 +177,7 @@ pub enum Rejection {
     BlockedRestart(Box<Issue>),
     #[error("{UNCHANGED} {0} would not be restarted; the cluster would {1} instead. Stop the resource and then start it")]
     ReplacedRestart(String, Box<Work>),
-    #[error("{UNCHANGED} the restart would get stuck; 'pengine status' shows what keeps {0} running")]
+    #[error("{UNCHANGED} the restart would get stuck; the status shows what keeps {0} running")]
     StuckRestart(String),
 
     #[error(

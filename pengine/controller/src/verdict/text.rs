@@ -124,6 +124,19 @@ impl fmt::Display for Issue {
     }
 }
 
+impl IssueKind {
+    /// The text without the command that some notes end with, because an embedding program has no command line.
+    pub(crate) fn fact(&self) -> String {
+        match self {
+            Self::LeftoverMove(found) => format!("{} is still in force", found.name()),
+            Self::BannedByFailCount { resource, node } => {
+                format!("{resource} is banned from {node} because of earlier failures there")
+            }
+            other => other.to_string(),
+        }
+    }
+}
+
 impl fmt::Display for IssueKind {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&match self {
@@ -169,7 +182,7 @@ impl fmt::Display for IssueKind {
             }
             Self::LeftoverMove(found) => {
                 let clear = pengine_command(&["resource", "clear", found.resource().unwrap_or_default()]);
-                format!("{} is still in force; '{clear}' removes its constraint", found.name())
+                format!("{}; '{clear}' removes its constraint", self.fact())
             }
             Self::RefusedMigration { resource, targets } => {
                 format!("the live migration of {resource} to {} was refused, so it still runs on its source", list(targets))
@@ -235,7 +248,7 @@ impl fmt::Display for IssueKind {
             }
             Self::BannedByFailCount { resource, node } => {
                 let cleanup = pengine_command(&["resource", "cleanup", resource, node]);
-                format!("{resource} is banned from {node} because of earlier failures there. Once their cause is fixed, run '{cleanup}'")
+                format!("{}. Once their cause is fixed, run '{cleanup}'", self.fact())
             }
             Self::MayNeedRepair { resource, node } => format!(
                 "if {resource} was the primary on {node}, a cleanup alone is not enough. The repair depends on whether another node is \

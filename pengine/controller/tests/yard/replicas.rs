@@ -456,3 +456,43 @@ fn a_smaller_database_keeps_its_primary_and_a_new_host_gets_load() {
     sim.change(Change::rebalance(20));
     assert_eq!(BTreeSet::from_iter(sim.hosts.values().map(|host| host.procs.len())), [4].into());
 }
+
+/// NODE-93: the failure of the old primary says nothing against the new version.
+#[test]
+fn a_rollout_ends_although_the_primary_has_failed_meanwhile() {
+    for (db, is_host_lost) in [(database("db"), false), (database("db").notified(), false), (database("db").notified(), true)] {
+        let mut sim =
+            Sim::new(base(6).resource(db.timeout(secs(900)).parameter("version", 1).spread_over("zone").min_available(2)));
+        sim.delay = |work| matches!(work, Work::Start { .. }).then_some(secs(200));
+        sim.run(secs(5), false, &mut |_, _| {});
+        sim.apply(Change::parameter("db", "version", 2)).unwrap();
+        sim.run(secs(10), false, &mut |_, _| {});
+        let primary = sim.primary("db").unwrap();
+        if is_host_lost {
+            sim.set_member(&primary, false)
+        } else {
+            sim.crash("db", &primary)
+        }
+        sim.run(secs(3000), true, &mut |_, _| {});
+        let story = sim.settled();
+        assert!(!problems(&sim).concat().contains("waits"), "{story} {:?} {}", problems(&sim), sim.controller.cib().to_xml());
+        assert_eq!(verbs(&story).iter().filter(|&&verb| verb == "start").count(), 3, "{story}");
+    }
+}
+
+/// NODE-96
+#[test]
+fn a_failed_replica_is_recovered_beside_a_slow_start() {
+    let mut sim = Sim::new(base(6).resource(web(3).timeout(secs(900)).min_available(2)));
+    let victim = sim.places("web").remove(0);
+    sim.delay = |work| matches!(work, Work::Start { node, .. } if node != "a00").then_some(secs(400));
+    sim.run(secs(5), false, &mut |_, _| {});
+    sim.apply(Change::scale("web", 4)).unwrap();
+    sim.run(secs(5), false, &mut |_, _| {});
+    sim.story();
+    sim.crash("web", &victim);
+    sim.run(secs(20), false, &mut |_, _| {});
+    assert_eq!(sim.story(), "stop web on a00, start web on a00");
+    sim.settled();
+    assert_eq!(sim.places("web").len(), 4);
+}

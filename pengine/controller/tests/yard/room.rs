@@ -175,8 +175,11 @@ fn answers_name_no_shell_commands_and_no_options() {
     sim.change(Change::start("late"));
     sim.fault = Box::new(|work| matches!(work, Work::Start { .. }).then(|| Outcome::failed("no image")));
     sim.change(Change::restart("x"));
+    sim.change(Change::move_to("z", &sim.places("z")[0]));
     let controller = &sim.controller;
     let mut texts = vec![controller.audit().to_text(), controller.why_not("y", "a").unwrap().to_text()];
+    let status = controller.status();
+    texts.extend(status.problems.iter().chain(&status.notes).map(ToString::to_string));
     texts.extend(["x", "late"].map(|name| controller.explain(name).unwrap().to_text()));
     for text in texts {
         assert!(!text.contains(" --") && !text.contains("pengine ") && !text.contains("crm_"), "{text}");

@@ -49,6 +49,14 @@ pub struct Precautions {
     pub awaited_primaries: Places,
     /// The lost nodes on which a primitive can't be active, so that it doesn't wait for their fencing.
     pub stopped_on_lost: Places,
+    /// What the rest of the cluster has, if the run is on the excerpt of a component.
+    pub beyond: Option<Beyond>,
+}
+
+/// What the scheduler reads of all resources. One of them is always managed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Beyond {
+    pub has_fence_device: bool,
 }
 
 /// What a replica doesn't do yet, because too few would serve meanwhile.

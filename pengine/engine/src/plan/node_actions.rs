@@ -21,7 +21,7 @@ struct NodeActions {
 /// Plans fencing and shutdown for every node in order (PLACE-1 phase 24).
 pub fn create_all(run: &mut SchedulerState<'_>) {
     // A cluster that manages no resource fences no node (STATE-72).
-    let any_managed = run.cluster.all_resources().into_iter().any(|id| run[id].managed);
+    let any_managed = run.precautions.beyond.is_some() || run.cluster.all_resources().into_iter().any(|id| run[id].managed);
     let mut planned = NodeActions::default();
     for node in run.cluster.node_order.clone() {
         if run.cluster.is_guest(node) {

@@ -34,7 +34,7 @@ impl Snapshot<'_> {
 impl Schedule<'_> {
     /// Returns the planned changes of nodes and resources, with their reasons.
     #[must_use]
-    pub fn summary(&mut self) -> Vec<PlannedAction> {
+    pub fn summary(&self) -> Vec<PlannedAction> {
         document::planned_actions(&self.run.cluster, &report::summary(&self.run))
     }
 

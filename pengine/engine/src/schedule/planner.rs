@@ -198,14 +198,14 @@ fn plan_components<'c>(
 
 /// What the options and the nodes depend on directly in the root element.
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct RootContent {
+pub(crate) struct RootContent {
     attributes: [Option<String>; 4],
     sections: Vec<ElementId>,
     zone: Option<TimeZone>,
 }
 
 impl RootContent {
-    fn of(cib: &Cib) -> Self {
+    pub fn of(cib: &Cib) -> Self {
         let sections = cib.root().children().filter(|section| section.name() != "status");
         Self {
             attributes: ["crm_feature_set", "no-quorum-panic", "have-quorum", "dc-uuid"]

@@ -47,6 +47,7 @@ const NOT_DRAWN: &[(&str, &str)] = &[
     ("the configuration fixes it", "interval attribute value value-source score-attribute"),
     ("the cluster sets it", "have-watchdog dc-version cluster-infrastructure"),
     ("it needs watchdogs, which the sweep has", "fencing-watchdog-timeout"),
+    ("only an embedded controller reads it", "probe-by-inventory"),
     ("it only sets the start delay", "interval-origin"),
     ("only sets of colocations have it", "ordering resource_set/score"),
     (

@@ -277,6 +277,9 @@ impl Configurator {
     /// a higher version, and replace the configuration of the others.
     fn configure_nodes(&mut self, context: &mut Context) {
         context.members.forget_start_states(&context.document);
+        if are_nodes_reconciled(context) {
+            return;
+        }
         let draft = draft(context, &ConfigurationChange::ReconcileNodes);
         if context.acts_as_with_quorum() && draft.is_ok_and(|draft| context.document.differs(&draft)) {
             self.change_configuration(
@@ -473,6 +476,25 @@ fn raises_version(context: &Context, pending: &PendingChange) -> bool {
     let ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, .. })) = &pending.change else { return false };
     let configuration = |version: Version| (version.admin_epoch, version.epoch);
     Cib::parse(xml.as_str()).is_ok_and(|cib| configuration(version_of(&cib)) > configuration(context.document.version()))
+}
+
+/// Tries the reconciliation on a copy without the services, because each change of the members asks for one, and most need none.
+fn are_nodes_reconciled(context: &Context) -> bool {
+    let (document, catalog) = (&context.document, context.document.catalog());
+    if catalog.makes_nodes {
+        return false;
+    }
+    let devices = Vec::from_iter(catalog.fence_devices.iter().filter_map(|id| catalog.top_of(id)));
+    let before = document.cib().without(|element| match element.parent().map(|parent| parent.name()) {
+        Some("resources") => element.name() != "template" && !devices.contains(&element.element_id()),
+        parent => matches!(parent, Some("constraints" | "node_state")),
+    });
+    let mut after = before.clone();
+    let outcome = context.members.known(context.settings.has_cluster).reconcile(&mut after, Reconciliation::Present);
+    forget_damage(&mut after);
+    write_own_options(context, &mut after);
+    write_start_states(context, &mut after);
+    outcome.is_ok() && before.has_configuration_of(&after, |_| false)
 }
 
 /// The document with a change in it.

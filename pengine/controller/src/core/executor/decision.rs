@@ -2,17 +2,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::careful::{AssignmentChange, Plan, PlanStep, Policy, Verb, decide};
+use pengine::careful::{AssignmentChange, Decision, Plan, PlanStep, Policy, Verb, decide};
 use pengine::cib::unheeded_options;
 use pengine::report::document::{NodeAction, PlannedAction};
-use pengine::{Cib, Schedule, Severity};
+use pengine::{Cib, Diagnostic, Schedule, Severity};
 use pengine_control::Happening;
 
 use super::actions::cancel_unwanted_delayed;
 use super::due_restarts::review_due_restarts;
 use super::failure_counts::clearing_after_stops;
 use super::independence::{BusyResource, independent_part, without_uncounted_room};
-use super::last_primaries::{Primaries, mark_cold_starts, note_primaries};
+use super::last_primaries::{mark_cold_starts, note_primaries};
 use super::migrations::{end_rebalance, give_up_moves_of_connections, probe_after_lost_migrations, starts_departed_guest};
 use super::notifications::note_owed_notifications;
 use super::runner::TransitionRunner;
@@ -40,45 +40,12 @@ use crate::core::{ClusterOption, NO_TRANSITION, unsupported};
 /// How often to decide even if nothing happens, in seconds, unless `cluster-recheck-interval` is set.
 const RECHECK_S: i64 = 15 * 60;
 
-/// What the core needs of the engine's result.
-struct Decision {
-    plan: Plan,
-    /// When the result may change though nothing happens, in seconds since the epoch.
-    next_check: Option<i64>,
-    has_removed_resources: bool,
-    has_unmanaged_resources: bool,
-    /// Another decision has to follow its transition.
-    is_provisional: bool,
-    is_rebalancing: bool,
-    assignments: Vec<AssignmentChange>,
-    database_primaries: Primaries,
-    warnings: Vec<String>,
-    /// Why nodes must be fenced, by name.
-    fence_reasons: BTreeMap<String, String>,
-}
-
-impl Decision {
-    fn of(schedule: &mut Schedule<'_>) -> Self {
-        let plan = schedule.to_plan();
-        let summary = if plan.steps.iter().any(|step| step.fencing().is_some()) { schedule.summary() } else { Vec::new() };
-        let fence_reasons = summary.into_iter().filter_map(|action| match action {
-            PlannedAction::Node(NodeAction { node, reason, .. }) => Some((node, reason.text)),
-            PlannedAction::Resource(_) => None,
-        });
-        let diagnostics = schedule.diagnostics().iter().filter(|diagnostic| diagnostic.severity >= Severity::Warning);
-        Self {
-            plan,
-            next_check: schedule.next_check(),
-            has_removed_resources: schedule.has_removed_resources(),
-            has_unmanaged_resources: schedule.has_unmanaged_resources(),
-            is_provisional: schedule.is_provisional(),
-            is_rebalancing: schedule.is_rebalancing(),
-            assignments: schedule.assignment_changes(),
-            database_primaries: schedule.database_primaries(),
-            warnings: diagnostics.map(ToString::to_string).collect(),
-            fence_reasons: fence_reasons.collect(),
-        }
-    }
+fn fence_reasons(schedule: &Schedule<'_>) -> BTreeMap<String, String> {
+    let reasons = schedule.summary().into_iter().filter_map(|action| match action {
+        PlannedAction::Node(NodeAction { node, reason, .. }) => Some((node, reason.text)),
+        PlannedAction::Resource(_) => None,
+    });
+    reasons.collect()
 }
 
 impl Executor {
@@ -106,7 +73,7 @@ impl Executor {
         context.counters.decisions += 1;
         self.manages_all = !decision.has_unmanaged_resources;
         note_primaries(context, decision.database_primaries);
-        publish_warnings(context, decision.warnings);
+        publish_warnings(context, &decision.diagnostics);
         self.plan_next_check(context, decision.next_check.into_iter().chain(next_retry).min());
         cancel_unwanted_delayed(context, &whole);
         end_rebalance(context, &whole, decision.is_rebalancing);
@@ -117,7 +84,7 @@ impl Executor {
         let is_urgent = !context.members.online().quorum || whole.steps.iter().any(|step| step.fencing().is_some());
         let busy = self.busy_resources(context);
         let whole = without_uncounted_room(whole, context.document.cib(), context.commands.operations());
-        let mut plan = independent_part(whole, context.document.cib(), &busy);
+        let mut plan = independent_part(whole, decision.scope.as_ref().unwrap_or(context.document.cib()), &busy);
         let has_only_probes = !is_urgent && keep_only_probes(&mut plan, &first);
         // Ordering removed resources reads the whole document, so other decisions skip it.
         let (plan, stop_order) = if decision.has_removed_resources {
@@ -146,7 +113,8 @@ impl Executor {
         store_assignments(context, decision.assignments);
         note_owed_notifications(context, number, &plan);
         context.publish(Happening::Planned { number, actions: plan.steps.len(), cause });
-        let (orderings, limits) = ([plan.orderings(context.document.cib()), stop_order].concat(), limits(context, &plan));
+        let scope = decision.scope.as_ref().unwrap_or(context.document.cib());
+        let (orderings, limits) = ([plan.orderings(scope), stop_order].concat(), limits(context, &plan));
         self.transitions.start(plan, orderings, limits);
         if decision.is_provisional && self.transitions.current().is_some_and(|runner| makes_progress(context, fencer, runner)) {
             self.timer.request(context.now, 0, "the actions that had to come first have ended");
@@ -157,10 +125,10 @@ impl Executor {
     fn ask_engine(&mut self, context: &mut Context) -> (Decision, Option<Cib>) {
         let (settings, unsupported) = (context.engine_settings(), context.unsupported());
         if unsupported.is_empty() {
-            return (context.document.decide(&mut self.planner, &settings, Decision::of), None);
+            return (context.document.decide(&mut self.decider, &settings, fence_reasons), None);
         }
         let changed = unsupported::with_placeholders(unsupported, context.document.cib().clone());
-        let decision = Decision::of(&mut decide(&changed, &settings, Policy::Careful));
+        let decision = Decision::of(&decide(&changed, &settings, Policy::Careful), fence_reasons);
         (decision, Some(changed))
     }
 
@@ -238,9 +206,10 @@ fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
     clearing_after_stops(context, plan).without(|step| starts_departed_guest(context, step))
 }
 
-fn publish_warnings(context: &mut Context, of_engine: Vec<String>) {
+fn publish_warnings(context: &mut Context, diagnostics: &[Diagnostic]) {
     let unheeded = unheeded_options(context.document.cib()).map(|option| unheeded(option).to_string());
     let warnings: Vec<String> = context.unsupported().iter().map(ToString::to_string).chain(unheeded).collect();
+    let of_engine = diagnostics.iter().filter(|diagnostic| diagnostic.severity >= Severity::Warning).map(ToString::to_string);
     for text in warnings.into_iter().chain(of_engine) {
         context.warn_once(text);
     }

@@ -44,9 +44,11 @@ impl Executor {
 
     /// Records a failure of a primitive if it runs on a node. Returns whether it does.
     pub(super) fn fail_active_instance(&mut self, context: &mut Context, resource: &str, node: &str, reason: String) -> bool {
-        let active = context.active_resources().active;
-        let instance = active.iter().find(|(name, on)| on == node && (name == resource || base_name(name) == resource));
-        let history = instance.and_then(|(name, _)| context.document.history(node, name));
+        let active = context.present_instances_of(&[base_name(resource)].into());
+        let mut names =
+            active.iter().filter(|instance| instance.nodes.iter().any(|on| on.name == node)).map(|instance| &instance.name);
+        let name = names.find(|&name| name == resource || base_name(name) == resource);
+        let history = name.and_then(|name| context.document.history(node, name));
         let Some(history) = history.filter(|_| context.is_online(node)) else { return false };
         let operation = Operation::unplanned(history, node, REPORTED_FAILURE, &context.settings.run_id);
         let result = CallResult { end: CallEnd::Exited, exit_status: 1, reason, output: String::new(), exec_ms: 0, queue_ms: 0 };
@@ -63,7 +65,8 @@ pub(super) fn clearing_after_stops(context: &Context, mut plan: Plan) -> Plan {
     if !plan.steps.iter().any(is_clear) {
         return plan;
     }
-    let active = context.active_in(context.document.cib());
+    let active =
+        context.present_instances_of(&plan.steps.iter().filter(|step| is_clear(step)).map(PlanStep::primitive).collect());
     let failed = active.iter().filter(|instance| instance.failed && !instance.blocked);
     let failed: BTreeSet<(&str, &str)> =
         failed.flat_map(|instance| instance.nodes.iter().map(|node| (base_name(&instance.name), node.name.as_str()))).collect();

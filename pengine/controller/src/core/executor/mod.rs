@@ -24,7 +24,7 @@ mod unfencing_cycles;
 use std::collections::BTreeSet;
 
 use pengine::Planner;
-use pengine::careful::PlanStep;
+use pengine::careful::{Decider, PlanStep};
 use pengine_control::{Happening, TransitionState, TransitionStatus, Version};
 use serde::{Deserialize, Serialize};
 
@@ -48,7 +48,7 @@ use transitions::Transitions;
 pub(super) struct Executor {
     /// It only saves time, so a restored core begins with an empty one.
     #[serde(skip)]
-    planner: Planner,
+    decider: Decider,
     /// The last decision has found all resources managed.
     #[serde(skip)]
     manages_all: bool,
@@ -122,7 +122,7 @@ impl Executor {
     /// An executor that continues after this number of transitions.
     pub fn new(context: &Context, transitions: u32) -> Self {
         Self {
-            planner: Planner::default(),
+            decider: Decider::default(),
             manages_all: false,
             has_no_demotions: false,
             transitions: Transitions::new(transitions),
@@ -167,7 +167,7 @@ impl Executor {
     }
 
     pub fn planner(&self) -> &Planner {
-        &self.planner
+        self.decider.planner()
     }
 
     /// Whether it is known that no resource is unmanaged, in maintenance or blocked.

@@ -363,7 +363,12 @@ impl Fencer {
 }
 
 pub(super) fn fence_setup(context: &Context) -> FenceSetup {
-    FenceSetup::read(context.document.cib(), &context.engine_settings())
+    let (document, catalog) = (&context.document, context.document.catalog());
+    // The other resources count only for the priorities of the nodes.
+    let needs_all = catalog.locates_fence_devices || document.named_option(&["priority-fencing-delay"]).is_some();
+    let devices = catalog.fence_devices.iter().map(String::as_str).collect();
+    let part = if needs_all { None } else { document.part_with(&devices, document.cib()) };
+    FenceSetup::read(part.as_ref().unwrap_or(document.cib()), &context.engine_settings())
 }
 
 /// Tells all nodes how far a fencing has come.

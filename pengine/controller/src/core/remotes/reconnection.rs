@@ -34,7 +34,9 @@ pub(in crate::core) fn reconnect(context: &mut Context) {
 /// Whether decisions have to wait for that. A host makes only one short attempt.
 pub(in crate::core) fn is_reconnecting(context: &Context) -> bool {
     let mut unplanned = context.commands.operations().filter(|open| open.transition == NO_TRANSITION);
-    context.acts_as_with_quorum() && unplanned.any(|open| open.parameters.contains_key(AgentCall::MAY_RECONNECT))
+    !context.document.remotes().is_empty()
+        && context.acts_as_with_quorum()
+        && unplanned.any(|open| open.parameters.contains_key(AgentCall::MAY_RECONNECT))
 }
 
 /// Whether any channel is yet to be opened again.

@@ -15,7 +15,7 @@ fn attribute(launcher: &str) -> String {
 /// Follows the attempts to connect to guests. Returns the launcher that has to be restarted, if this result shows that its guest has
 /// come back to a host that couldn't connect before, and still doesn't answer.
 pub(in crate::core) fn launcher_to_restart(context: &mut Context, operation: &Operation, result: &CallResult) -> Option<String> {
-    if operation.action != "start" || result.end == CallEnd::Cancelled {
+    if operation.action != "start" || result.end == CallEnd::Cancelled || context.document.remotes().is_empty() {
         return None;
     }
     let launcher = if operation.is_connection() { operation.launcher()? } else { &operation.resource };

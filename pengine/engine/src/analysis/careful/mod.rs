@@ -8,6 +8,7 @@ mod blocked_instances;
 mod certainty;
 mod cordon;
 mod data_first;
+mod decision;
 mod default_timeouts;
 mod failed_probes;
 mod failed_promotions;
@@ -31,6 +32,7 @@ mod unfenced_nodes;
 
 pub use cordon::CORDON;
 pub(crate) use cordon::is_cordoned;
+pub use decision::{Decider, Decision, FenceReasons};
 pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed_promotion};
 pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
@@ -44,7 +46,7 @@ use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
 pub use crate::model::{ASSIGNED, AWAITS_TRIAL, MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
 use crate::model::{BanReason, Cluster, PinReason, Precautions, Settings};
-use crate::schedule::{Planner, Schedule, Snapshot, schedule, schedule_stored};
+use crate::schedule::{Schedule, Snapshot, schedule, schedule_stored};
 
 /// Whose decisions are wanted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -91,30 +93,6 @@ pub fn decide<'c>(cib: &'c Cib, settings: &'c Settings, policy: Policy) -> Sched
     }
 }
 
-impl Planner {
-    /// Decides with the careful policy, and hands the result to a function.
-    #[doc(hidden)]
-    pub fn decide<T>(&mut self, cib: &mut Cib, settings: &Settings, read: impl FnOnce(&mut Schedule<'_>) -> T) -> T {
-        self.decide_under(Policy::Careful, cib, settings, read)
-    }
-
-    /// The same with any policy.
-    pub(crate) fn decide_under<T>(
-        &mut self,
-        policy: Policy,
-        cib: &mut Cib,
-        settings: &Settings,
-        read: impl FnOnce(&mut Schedule<'_>) -> T,
-    ) -> T {
-        let quick = self.schedule_stored(cib, settings);
-        if policy == Policy::Pacemaker || !quick.is_excerpt() || !quick.may_need_precautions() {
-            return read(&mut quick.under(policy));
-        }
-        drop(quick);
-        read(&mut decide(cib, settings, Policy::Careful))
-    }
-}
-
 impl<'c> Schedule<'c> {
     /// What a policy makes of Pacemaker's decision for a whole document.
     pub(crate) fn under(self, policy: Policy) -> Self {
@@ -130,7 +108,12 @@ impl<'c> Schedule<'c> {
         if policy == Policy::Pacemaker || !self.may_need_precautions() {
             return None;
         }
-        // Each builds on those before it. What can't move has to be known before anything is placed around it.
+        let placer_and_later = [Self::placed, Self::with_switchovers, Self::with_held_stops];
+        self.revised_by(self.prepared(), &placer_and_later)
+    }
+
+    /// The decision with the precautions that come before the placer. What can't move has to be known before anything is placed around it.
+    fn prepared(&self) -> Option<Self> {
         let precautions = [
             Self::with_repeated_stops,
             Self::without_hopeless_waits,
@@ -142,11 +125,13 @@ impl<'c> Schedule<'c> {
             Self::with_cordons,
             Self::with_completed_migrations,
             Self::with_data_first,
-            Self::placed,
-            Self::with_switchovers,
-            Self::with_held_stops,
         ];
-        precautions.into_iter().fold(None, |revised, precaution| precaution(revised.as_ref().unwrap_or(self)).or(revised))
+        self.revised_by(None, &precautions)
+    }
+
+    /// Each precaution builds on those before it.
+    fn revised_by(&self, revised: Option<Self>, precautions: &[fn(&Self) -> Option<Self>]) -> Option<Self> {
+        precautions.iter().fold(revised, |revised, precaution| precaution(revised.as_ref().unwrap_or(self)).or(revised))
     }
 
     fn with_repeated_stops(&self) -> Option<Self> {
@@ -173,11 +158,14 @@ impl<'c> Schedule<'c> {
     #[doc(hidden)]
     #[must_use]
     pub fn is_provisional(&self) -> bool {
+        self.takes_first_step() || self.may_help_waiting_instances()
+    }
+
+    fn takes_first_step(&self) -> bool {
         let mut reasons = self.run.precautions.pins.values().map(|pin| &pin.reason);
         reasons.any(|reason| {
             matches!(reason, PinReason::Migrating | PinReason::Detour(_) | PinReason::Rebalance | PinReason::PromotionFirst)
         }) || self.is_rebalancing()
-            || self.may_help_waiting_instances()
             || self.run.history.strays.iter().any(|stray| stray.stop.is_some_and(|stop| self.is_in_transition(stop)))
             || self.run.precautions.bans.contains_key(&BanReason::MissingData)
     }

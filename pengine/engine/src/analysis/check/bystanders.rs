@@ -3,6 +3,7 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 
 use super::storage::provides_storage;
+use crate::agent::CALLER;
 use crate::cib::edit::is_resource;
 use crate::cib::{Cib, ElementRef, makes_node, names_in};
 use crate::schedule::pieces_apart_from;
@@ -107,6 +108,8 @@ impl<'c> Definitions<'c> {
         let is_configured = |name: &str| self.0.get(name).is_some_and(|element| is_resource(element.name()));
         let is_of_known_kind = match piece.name() {
             "primitive" | "group" => true,
+            // Clones are related to other resources by what their agents are for, and that is unknown for those of a program.
+            "clone" => piece.descendants().all(|part| part.name() != "primitive" || part.attr("provider") == Some(CALLER)),
             "rsc_location" | "rsc_colocation" | "rsc_order" => {
                 piece.attr("rsc-pattern").is_none() && names_in(piece).all(is_configured)
             }

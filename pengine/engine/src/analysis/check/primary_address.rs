@@ -22,6 +22,9 @@ pub(super) fn check(collector: &mut FindingCollector<'_>, view: &ConstraintView<
         return;
     }
     let addresses = Vec::from_iter(cluster.top.iter().copied().filter(|&top| view.is_single(top) && has(top, Need::Address)));
+    if addresses.is_empty() {
+        return;
+    }
     let together = view.colocated_sets();
     // An address serves another purpose if it is with a service, or if a rule places it.
     let is_service = |&leaf: &ResourceId| !is(cluster, leaf, Need::Address) && !is(cluster, leaf, Need::RoutesClients);

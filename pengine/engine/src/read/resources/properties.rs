@@ -8,7 +8,7 @@ use crate::read::nodes::is_connection;
 
 /// Whether the configuration uses unfencing. This only searches the text: rules don't matter, and unused templates count
 /// (CIB-27).
-pub(super) fn unfencing_in_use(cib: &Cib) -> bool {
+pub fn unfencing_in_use(cib: &Cib) -> bool {
     let uses_unfencing = |set: ElementRef<'_>| {
         set.name() == "meta_attributes"
             && set

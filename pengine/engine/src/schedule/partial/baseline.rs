@@ -55,7 +55,7 @@ pub(crate) enum Missing {
 impl Baseline {
     /// Places all resources, and records what [`Baseline::of`] needs.
     pub fn place<'c>(mut snapshot: Snapshot<'c>, configuration: &Configuration) -> Placement<'c> {
-        if is_divisible(configuration) && NodeStates::of(&snapshot.run.cluster).is_some() {
+        if is_divisible(&configuration.cluster, &configuration.diagnostics) && NodeStates::of(&snapshot.run.cluster).is_some() {
             snapshot.run.load_trace = Some(LoadTrace::default());
             let counts_capacities = snapshot.run.cluster.options.placement_strategy != PlacementStrategy::Default;
             snapshot.run.capacity_trace = counts_capacities.then(CapacityTrace::default);
@@ -102,7 +102,7 @@ impl Baseline {
         let cluster = &configuration.cluster;
         // With capacities, the order of turns depends on the scores of all resources.
         let is_alike = self.capacities.is_none() && cluster.fencing_device_exists == self.nodes.fencing_device_exists;
-        if !is_alike || !is_divisible(configuration) {
+        if !is_alike || !is_divisible(cluster, &configuration.diagnostics) {
             return None;
         }
         let regrouping = Regrouping::of(&self.components, cib, changes)?;
@@ -212,7 +212,7 @@ fn turns_by_component(names: &[SmolStr], components: &Components) -> FxHashMap<C
 }
 
 /// Returns the resources that the next plan needs even if they don't change. An action counts even if it can't run.
-fn unsettled<'s>(schedule: &'s Schedule<'_>) -> impl Iterator<Item = ResourceId> + 's {
+pub(crate) fn unsettled<'s>(schedule: &'s Schedule<'_>) -> impl Iterator<Item = ResourceId> + 's {
     let Schedule { run, selection, .. } = schedule;
     // Even a migration that isn't needed is searched for loops through the stops of other components (GRAPH-31).
     let counts = |&action: &ActionId| !run[action].optional || run[action].reschedule || run[action].task == Task::MigrateTo;

@@ -10,7 +10,7 @@ use super::names::{ByStem, is_pattern, stem, subject};
 use crate::cib::{Cib, ElementId, ElementRef, TieGraph, TieKind, untied_data_uses};
 
 /// The sections of the configuration whose children belong to components.
-pub(super) const SECTIONS: [&str; 3] = ["resources", "constraints", "tags"];
+pub(crate) const SECTIONS: [&str; 3] = ["resources", "constraints", "tags"];
 
 /// The number of a component.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -26,7 +26,7 @@ pub(crate) type ComponentSet = BTreeSet<ComponentId>;
 
 /// The components of a configuration.
 #[derive(Debug, Clone)]
-pub(super) struct Components {
+pub(crate) struct Components {
     pub by_name: ByStem<ComponentId>,
     /// The children of [`SECTIONS`] in the order of the document.
     pub elements: Vec<(ElementId, ComponentId)>,

@@ -7,7 +7,7 @@ use rustc_hash::FxHashMap;
 use super::components::ComponentSet;
 use super::pieces::is_list;
 use crate::cib::{Cib, ElementId, ElementRef, Tree};
-use crate::model::{CapacityTrace, LoadTrace, Loads, OtherUsers, Precautions, Settings};
+use crate::model::{ASSIGNED, CapacityTrace, LoadTrace, Loads, OtherUsers, Precautions, Settings};
 use crate::schedule::{Snapshot, read_configuration};
 
 /// Some components of a cluster.
@@ -44,7 +44,7 @@ impl Surroundings {
 }
 
 impl Cib {
-    /// A copy without constraints that has only these resources, with their histories. Of a group or clone, all parts must be named.
+    /// A copy without constraints that has only these resources, with their histories and assignments. Of a group or clone, all parts must be named.
     #[doc(hidden)]
     #[must_use]
     pub fn with_only(&self, resources: &BTreeSet<&str>) -> Self {
@@ -52,7 +52,11 @@ impl Cib {
         let definitions = self.resources().into_iter().flat_map(ElementRef::children).filter(is_kept);
         let states = self.root().children_named("status").flat_map(ElementRef::children);
         let sets = states.flat_map(|state| state.children_named("transient_attributes")).flat_map(ElementRef::children);
-        let pieces = definitions.chain(sets.flat_map(ElementRef::children)).chain(self.histories_of(resources));
+        let is_of_other = |pair: &ElementRef<'_>| {
+            pair.attr("name").and_then(|name| name.strip_prefix(ASSIGNED)).is_some_and(|primitive| !resources.contains(primitive))
+        };
+        let attributes = sets.flat_map(ElementRef::children).filter(|pair| !is_of_other(pair));
+        let pieces = definitions.chain(attributes).chain(self.histories_of(resources));
         copy_with(self, pieces.map(ElementRef::element_id))
     }
 }

@@ -2,15 +2,13 @@
 //! don't show, and so gets a plan for all resources.
 
 use crate::cib::{ElementRef, Options, RESOURCE_REFERENCES};
-use crate::model::Problem;
-use crate::schedule::Configuration;
+use crate::model::{Cluster, Diagnostic, Problem};
 
 /// The attributes of constraints and their rules that name node attributes.
 pub(super) const ATTRIBUTE_NAMES: [&str; 3] = ["attribute", "score-attribute", "node-attribute"];
 
 /// Whether only constraints, and the load and the capacities of nodes, connect the resources.
-pub(super) fn is_divisible(configuration: &Configuration) -> bool {
-    let Configuration { cluster, diagnostics, .. } = configuration;
+pub(crate) fn is_divisible(cluster: &Cluster, diagnostics: &[Diagnostic]) -> bool {
     // All resources share the limit of instances.
     let is_limited = diagnostics.iter().any(|diagnostic| matches!(diagnostic.what, Problem::TooManyInstances { .. }));
     !cluster.unfencing

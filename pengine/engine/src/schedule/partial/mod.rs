@@ -18,14 +18,15 @@ mod capacities;
 mod components;
 mod excerpt;
 mod known;
-mod names;
+pub(crate) mod names;
 mod nodes;
 mod pieces;
 mod regrouping;
 mod turns;
 
-pub(crate) use baseline::{Baseline, Missing, TRIES};
-pub(crate) use components::ComponentSet;
+pub(crate) use baseline::{Baseline, Missing, TRIES, unsettled};
 #[cfg(feature = "check")]
 pub(crate) use components::pieces_apart_from;
+pub(crate) use components::{ComponentId, ComponentSet, Components, SECTIONS};
 pub(crate) use excerpt::{Excerpt, Surroundings};
+pub(crate) use known::is_divisible;

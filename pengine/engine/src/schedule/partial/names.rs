@@ -10,23 +10,23 @@ use crate::read::history::failure_attributes::is_special;
 const RESOURCE_ATTRIBUTES: [&str; 5] = ["fail-count-", "last-failure-", "master-", ASSIGNED, AWAITS_TRIAL];
 
 /// Returns a name without the number of an instance, and without an operation: `web` for `web:1#start_0`.
-pub(super) fn stem(name: &str) -> &str {
+pub(crate) fn stem(name: &str) -> &str {
     name.split([':', '#']).next().unwrap_or(name)
 }
 
 /// Returns the rest of an attribute's name if it is about one resource. The rest begins with the resource's name.
-pub(super) fn subject(attribute: &str) -> Option<&str> {
+pub(crate) fn subject(attribute: &str) -> Option<&str> {
     RESOURCE_ATTRIBUTES.iter().find_map(|prefix| attribute.strip_prefix(prefix))
 }
 
 /// Whether a resource's name is a pattern that can match the failures of any other (HIST-65).
-pub(super) fn is_pattern(name: &str) -> bool {
+pub(crate) fn is_pattern(name: &str) -> bool {
     name.bytes().any(is_special)
 }
 
 /// A value for each stem.
 #[derive(Debug, Clone)]
-pub(super) struct ByStem<T> {
+pub(crate) struct ByStem<T> {
     values: FxHashMap<SmolStr, T>,
     /// For each form of stems with dots: which characters are dots.
     dots: FxHashSet<Vec<bool>>,
@@ -41,6 +41,10 @@ impl<T: Copy> ByStem<T> {
 
     pub fn get(&self, name: &str) -> Option<T> {
         self.values.get(stem(name)).copied()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (&SmolStr, T)> {
+        self.values.iter().map(|(stem, &value)| (stem, value))
     }
 
     /// The values of the stems that have dots.

@@ -1,12 +1,23 @@
 //! The placer's model of a cluster.
 
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
 use super::assignments::Claim;
 use super::scores::Scores;
-use crate::cib::Score;
+use super::{MAKE_ROOM, PREEMPTION};
+use crate::cib::{Score, is_true};
 use crate::model::{Cluster, NodeId, ResourceId};
 
 /// Amounts in the order of [`Fleet::capacities`].
 pub(super) type Amounts = Vec<i64>;
+
+/// The nodes that can run resources, by name.
+pub(super) fn available_nodes(cluster: &Cluster) -> Vec<NodeId> {
+    let mut nodes = Vec::from_iter(cluster.nodes.ids().filter(|&node| cluster[node].is_available()));
+    nodes.sort_by_key(|&node| &cluster[node].name);
+    nodes
+}
 
 /// The units of a cluster, and the room for them.
 #[derive(Debug, Clone)]
@@ -22,6 +33,8 @@ pub(super) struct Fleet<'c> {
     pub totals: Amounts,
     /// How many primitives each node has that don't compete.
     pub other_loads: Vec<usize>,
+    /// How many primaries each node has that are none of the units.
+    pub other_primaries: Vec<usize>,
     pub partitions: Vec<Partition<'c>>,
     pub units: Vec<Unit>,
     pub makes_room: bool,
@@ -33,7 +46,7 @@ pub(super) struct Fleet<'c> {
 pub(super) struct Partition<'c> {
     pub attribute: &'c str,
     /// The number of each node's domain.
-    pub domains: Vec<usize>,
+    pub domains: Arc<[usize]>,
 }
 
 /// Primitives that must share a node. A clone is one unit with several instances.
@@ -57,6 +70,12 @@ pub(super) struct Unit {
     pub is_ordered_first: bool,
     /// Healthy instances may be moved or stopped for it.
     pub may_displace: bool,
+    /// Its first part is of use without the others, and as important as they are.
+    pub may_run_alone: bool,
+    /// How many primaries it should have.
+    pub primaries: usize,
+    /// The nodes where it has failed soon after its start (NODE-86).
+    pub failed_starts: Vec<NodeId>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -87,6 +106,8 @@ pub(super) struct Home {
     /// For each part, whether it is active or assigned there.
     pub has_part: Vec<bool>,
     pub is_active: bool,
+    /// All parts are active there.
+    pub is_complete: bool,
     pub is_healthy: bool,
     pub is_starting: bool,
     pub is_primary: bool,
@@ -114,7 +135,35 @@ pub(super) struct Spread {
     pub most: usize,
 }
 
-impl Fleet<'_> {
+impl<'c> Partition<'c> {
+    pub fn of(cluster: &Cluster, attribute: &'c str) -> Self {
+        let (mut numbers, mut domains) = (BTreeMap::new(), Vec::new());
+        for node in cluster.nodes.ids() {
+            let next = numbers.len();
+            domains.push(*numbers.entry(cluster.domain_of(node, attribute)).or_insert(next));
+        }
+        Self { attribute, domains: domains.into() }
+    }
+}
+
+impl<'c> Fleet<'c> {
+    /// A fleet without units. `nodes` are the available ones, by name.
+    pub fn empty(cluster: &'c Cluster, nodes: Vec<NodeId>, capacities: Vec<&'c str>, rooms: Vec<Amounts>) -> Self {
+        Self {
+            cluster,
+            totals: (0..capacities.len()).map(|at| nodes.iter().map(|node| rooms[node.index()][at].max(0)).sum()).collect(),
+            nodes,
+            capacities,
+            rooms,
+            other_loads: vec![0; cluster.nodes.len()],
+            other_primaries: vec![0; cluster.nodes.len()],
+            partitions: Vec::new(),
+            units: Vec::new(),
+            makes_room: is_true(cluster.options.text(MAKE_ROOM)),
+            preempts: !cluster.options.text(PREEMPTION).eq_ignore_ascii_case("never"),
+        }
+    }
+
     /// One number for amounts of several capacities: the sum of their shares, in millionths.
     pub fn size(&self, amounts: &[i64]) -> i64 {
         let shares = amounts.iter().zip(&self.totals).map(|(amount, total)| amount.saturating_mul(1_000_000) / total.max(&1));
@@ -146,6 +195,15 @@ impl Unit {
     /// The score of the parts that are not left out. None if one of them can't run there.
     pub fn score(&self, node: NodeId, left_out: &[usize]) -> Option<Score> {
         self.present(left_out).try_fold(Score::ZERO, |sum, part| Some(sum + part.scores.on(node)?))
+    }
+
+    /// The only nodes on which its score may be above this one. None if that can be any node.
+    pub fn nodes_above(&self, score: Option<Score>, left_out: &[usize]) -> Option<Vec<NodeId>> {
+        let mut usual = Some(Score::ZERO);
+        for part in self.present(left_out) {
+            usual = usual.zip(part.scores.usual()?).map(|(sum, more)| sum + more);
+        }
+        (usual <= score).then(|| self.parts.iter().flat_map(|part| part.scores.exceptional_nodes()).collect())
     }
 
     /// What the parts need that are not left out.

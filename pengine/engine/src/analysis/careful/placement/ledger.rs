@@ -33,6 +33,8 @@ pub(super) struct Ledger<'f> {
     pub reasons: BTreeMap<usize, PinReason>,
     /// The units whose starts wait for a promotion, each with the nodes where a restart waits for it.
     pub promoting: BTreeMap<usize, BTreeSet<NodeId>>,
+    /// The nodes that win a tie of promotion scores, by unit.
+    pub next_primaries: BTreeMap<usize, Vec<NodeId>>,
     /// A healthy instance has made way for another one.
     pub has_displaced: bool,
 }
@@ -47,7 +49,7 @@ impl<'f> Ledger<'f> {
                 Instance { unit: at, node: None, left_out: Vec::new(), needs: unit.needs(&[]) },
             );
         }
-        let (journal, retiring, reasons, promoting) = Default::default();
+        let (journal, retiring, reasons, promoting, next_primaries) = Default::default();
         let guests = vec![BTreeSet::new(); fleet.rooms.len()];
         Self {
             fleet,
@@ -59,6 +61,7 @@ impl<'f> Ledger<'f> {
             retiring,
             reasons,
             promoting,
+            next_primaries,
             has_displaced: false,
         }
     }
@@ -114,6 +117,15 @@ impl<'f> Ledger<'f> {
 
     pub fn score(&self, instance: usize, node: NodeId) -> Option<Score> {
         self.unit(instance).score(node, &self.instances[instance].left_out)
+    }
+
+    /// The available nodes where an instance has a higher score than on this one.
+    pub fn higher_nodes(&self, instance: usize, node: NodeId) -> impl Iterator<Item = NodeId> {
+        let own = self.score(instance, node);
+        let few = self.unit(instance).nodes_above(own, &self.instances[instance].left_out);
+        let all = if few.is_none() { &self.fleet.nodes[..] } else { &[] };
+        let available = few.into_iter().flatten().filter(|&other| self.fleet.cluster[other].is_available());
+        available.chain(all.iter().copied()).filter(move |&other| self.score(instance, other) > own)
     }
 
     /// Moves an instance with the parts that it has.

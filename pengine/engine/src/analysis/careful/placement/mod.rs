@@ -7,9 +7,12 @@
 //! modelling.rs, units.rs ──▶ fleet.rs ──▶ placer.rs ──▶ ledger.rs ──▶ pins.rs ──▶ the scheduler ──▶ assignments.rs
 //! read the scheduler's run   the model    chooses       the choices   the bans                      stores them
 //! ```
+//!
+//! In a cluster with capacities, `by_component/` does the same on an excerpt for each component that an event concerns.
 
 mod assignments;
 mod avoidable;
+mod by_component;
 mod detour;
 mod fleet;
 mod keeping;
@@ -30,6 +33,7 @@ mod units;
 
 pub use assignments::AssignmentChange;
 pub use avoidable::AvoidableLoss;
+pub(super) use by_component::FleetPlanner;
 use fleet::Fleet;
 use ledger::Ledger;
 pub use placer::MAKE_ROOM;
@@ -78,11 +82,18 @@ impl Schedule<'_> {
     /// Whether the transition may give a held replica its turn, or free room for an instance that has none. One without agent calls
     /// changes nothing, and the next decision would be the same.
     pub(super) fn may_help_waiting_instances(&self) -> bool {
-        let run = &self.run;
-        let is_waiting =
-            !run.precautions.held_replicas.is_empty() || run.cluster.resources.ids().any(|leaf| run.is_crowded_out(leaf));
-        let is_agent_call = |action: ActionId| !run.plan.graph[action].pseudo && run.plan.graph[action].resource.is_some();
-        is_waiting && run.plan.graph.node_indices().any(|action| is_agent_call(action) && self.is_in_transition(action))
+        self.has_waiting_instances() && self.has_agent_calls()
+    }
+
+    fn has_waiting_instances(&self) -> bool {
+        !self.run.precautions.held_replicas.is_empty()
+            || self.run.cluster.resources.ids().any(|leaf| self.run.is_crowded_out(leaf))
+    }
+
+    fn has_agent_calls(&self) -> bool {
+        let graph = &self.run.plan.graph;
+        let is_agent_call = |action: ActionId| !graph[action].pseudo && graph[action].resource.is_some();
+        graph.node_indices().any(|action| is_agent_call(action) && self.is_in_transition(action))
     }
 
     /// The decision with the placer's choices. None if the scheduler has made the same ones.
@@ -105,6 +116,7 @@ impl Schedule<'_> {
     fn placed_with(&self, fleet: &Fleet<'_>) -> (Option<Self>, Vec<usize>) {
         let mut ledger = placer::place(fleet, fleet.makes_room);
         rebalance::make_moves(&mut ledger);
+        primaries::choose(&mut ledger);
         let placed = self.carry_out(&ledger);
         let schedule = placed.as_ref().unwrap_or(self);
         let blocked = if ledger.has_displaced { schedule.blocked_units(&ledger) } else { Vec::new() };

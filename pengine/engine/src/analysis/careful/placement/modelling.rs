@@ -18,8 +18,9 @@ pub(super) struct Modelled {
 
 impl Modelled {
     pub fn of(run: &SchedulerState<'_>) -> Self {
-        let clones = Vec::from_iter(run.cluster.top.iter().copied().filter(|&top| is_modelled_clone(run, top)));
-        Self { sets: sets(run, &BTreeSet::from_iter(clones.iter().copied())), clones }
+        // The order of the configuration settles ties. That of the run depends on all other resources.
+        let clones = BTreeSet::from_iter(run.cluster.top.iter().copied().filter(|&top| is_modelled_clone(run, top)));
+        Self { sets: sets(run, &clones), clones: clones.into_iter().collect() }
     }
 
     pub fn leaves(&self, cluster: &Cluster) -> BTreeSet<ResourceId> {

@@ -14,8 +14,10 @@ pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Prec
     rolling::hold_replicas(ledger, run, &mut precautions);
     rolling::hold_for_promotions(ledger, &mut precautions);
     slow_starts::pass_over_starting_replicas(run, &mut precautions);
-    precautions.next_primaries = primaries::choose(ledger);
-    let keeps_room = !ledger.promoting.is_empty() || ledger.fleet.units.iter().any(|unit| unit.kind == UnitKind::Reserved);
+    precautions.next_primaries = primaries::by_name(ledger);
+    let keeps_room = precautions.beyond.is_some()
+        || !ledger.promoting.is_empty()
+        || ledger.fleet.units.iter().any(|unit| unit.kind == UnitKind::Reserved);
     for (at, unit) in ledger.fleet.units.iter().enumerate().filter(|(_, unit)| unit.kind != UnitKind::Reserved) {
         // Where only room is missing, the scheduler finds that, too, and its reason has the amounts.
         let lacks_only_room = unit.kind == UnitKind::Single && unit.partners.is_empty() && !keeps_room;

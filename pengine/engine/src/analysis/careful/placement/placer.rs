@@ -147,7 +147,7 @@ fn follow_preferences(ledger: &mut Ledger<'_>) {
         let Some(from) = ledger.node(instance).filter(|_| !ledger.home(instance).is_some_and(|home| home.is_fixed)) else {
             continue;
         };
-        if ledger.fleet.nodes.iter().any(|&to| prefers(ledger, instance, from, to) && ledger.admits(instance, to)) {
+        if ledger.higher_nodes(instance, from).any(|to| prefers(ledger, instance, from, to) && ledger.admits(instance, to)) {
             outscored.push((instance, from));
         }
     }

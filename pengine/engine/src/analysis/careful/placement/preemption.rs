@@ -40,11 +40,10 @@ pub(super) fn preempt(ledger: &mut Ledger<'_>) {
     }
 }
 
-/// A resource doesn't stay down because those that must run with it fit nowhere. A part of a group is of no use alone.
+/// A resource doesn't stay down because those that must run with it fit nowhere.
 fn choice_without_dependents(ledger: &mut Ledger<'_>, instance: usize) -> Option<(NodeId, Vec<usize>)> {
     let unit = ledger.unit(instance);
-    let first = &ledger.fleet.cluster[unit.parts[0].leaf];
-    if unit.parts.len() == 1 || first.parent.is_some() || first.priority < unit.priority {
+    if !unit.may_run_alone {
         return None;
     }
     ledger.put_without(instance, None, (1..unit.parts.len()).collect());

@@ -200,7 +200,8 @@ fn has_passed_monitor(run: &SchedulerState<'_>, leaf: ResourceId, node: NodeId) 
     let Some(history) = run.history_on(leaf, node) else { return false };
     // A promotion ends the monitor of the old role, but the replica goes on serving.
     let has_changed_role = Entry::last_in(history).is_some_and(|last| last.is_successful("promote"));
-    let last_call = Entry::all_in(history).filter(|entry| entry.interval_ms() == 0).map(|entry| entry.call()).max();
+    let changes = Entry::all_in(history).filter(|entry| entry.interval_ms() == 0 && entry.operation() != "notify");
+    let last_call = changes.map(|entry| entry.call()).max();
     has_changed_role
         || Entry::all_in(history).any(|entry| entry.interval_ms() > 0 && entry.has_succeeded() && Some(entry.call()) > last_call)
 }

@@ -1,8 +1,9 @@
 //! The scores of primitives on all nodes. Most primitives differ only on the nodes where they are active, so they share a row.
 
 use std::collections::BTreeSet;
-use std::rc::Rc;
+use std::sync::Arc;
 
+use super::fleet::Fleet;
 use crate::cib::Score;
 use crate::model::NodeId;
 
@@ -11,14 +12,24 @@ pub(super) type Row = [Option<Score>];
 
 #[derive(Debug, Clone)]
 pub(super) struct Scores {
-    row: Rc<Row>,
+    others: Others,
     exceptions: Vec<(NodeId, Option<Score>)>,
-    open_nodes: usize,
+}
+
+/// The scores on the nodes that are no exceptions.
+#[derive(Debug, Clone)]
+enum Others {
+    Row {
+        row: Arc<Row>,
+        open_nodes: usize,
+    },
+    /// The same on all that are available. It stays right when one of them comes or goes.
+    Alike(Option<Score>),
 }
 
 /// The different rows of a fleet.
 #[derive(Debug, Default)]
-pub(super) struct Rows(BTreeSet<Rc<Row>>);
+pub(super) struct Rows(BTreeSet<Arc<Row>>);
 
 impl Rows {
     /// Stores a row. `special` has the nodes where it probably differs from others; that choice affects only how much is shared.
@@ -31,19 +42,41 @@ impl Rows {
             row[node.index()] = usual;
         }
         let row = self.0.get(row.as_slice()).cloned().unwrap_or_else(|| row.into());
-        self.0.insert(Rc::clone(&row));
-        Scores { row, exceptions, open_nodes }
+        self.0.insert(Arc::clone(&row));
+        Scores { others: Others::Row { row, open_nodes }, exceptions }
     }
 }
 
 impl Scores {
+    /// One score for all available nodes but some. Each of these may be named only once.
+    pub fn alike(usual: Option<Score>, mut exceptions: Vec<(NodeId, Option<Score>)>) -> Self {
+        exceptions.retain(|&(_, score)| score != usual);
+        Self { others: Others::Alike(usual), exceptions }
+    }
+
     pub fn on(&self, node: NodeId) -> Option<Score> {
-        let exception = self.exceptions.iter().find(|&&(special, _)| special == node);
-        exception.map_or(self.row[node.index()], |&(_, score)| score)
+        match (self.exceptions.iter().find(|&&(special, _)| special == node), &self.others) {
+            (Some(&(_, score)), _) | (None, &Others::Alike(score)) => score,
+            (None, Others::Row { row, .. }) => row[node.index()],
+        }
+    }
+
+    /// The score on all other nodes than the [exceptional ones](Self::exceptional_nodes), if that is one.
+    pub fn usual(&self) -> Option<Option<Score>> {
+        if let Others::Alike(score) = self.others { Some(score) } else { None }
+    }
+
+    pub fn exceptional_nodes(&self) -> impl Iterator<Item = NodeId> {
+        self.exceptions.iter().map(|&(node, _)| node)
     }
 
     /// On how many nodes the primitive can run.
-    pub fn open_nodes(&self) -> usize {
-        self.open_nodes
+    pub fn open_nodes(&self, fleet: &Fleet<'_>) -> usize {
+        let available = self.exceptions.iter().filter(|&&(node, _)| fleet.cluster[node].is_available());
+        match self.others {
+            Others::Row { open_nodes, .. } => open_nodes,
+            Others::Alike(Some(_)) => fleet.nodes.len() - available.filter(|(_, score)| score.is_none()).count(),
+            Others::Alike(None) => available.count(),
+        }
     }
 }

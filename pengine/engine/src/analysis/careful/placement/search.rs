@@ -4,7 +4,6 @@ use std::cmp::Reverse;
 
 use super::fleet::{Fleet, UnitKind};
 use super::ledger::Ledger;
-use crate::analysis::record::FAILED_START;
 use crate::cib::{PlacementStrategy, Score};
 use crate::model::NodeId;
 
@@ -166,7 +165,8 @@ impl<'l, 'f> Search<'l, 'f> {
     fn choices(&mut self, instance: usize, count: usize, moves_healthy: bool, closed: &[NodeId]) -> Vec<(NodeId, Vec<usize>)> {
         let (ledger, mut found) = (&*self.ledger, Vec::new());
         for &node in ledger.fleet.nodes.iter().filter(|&&node| !closed.contains(&node) && ledger.admits(instance, node)) {
-            let moves_healthy = moves_healthy && !has_failed_to_start(ledger, instance, node);
+            // Room would probably be made in vain, and again each time that the failure expires.
+            let moves_healthy = moves_healthy && !ledger.unit(instance).failed_starts.contains(&node);
             let guests = pushable(ledger, instance, node, moves_healthy, self.forced == Some(instance));
             for set in (0..1_u32 << guests.len()).filter(|set| set.count_ones() as usize == count) {
                 let pushed =
@@ -186,13 +186,6 @@ impl<'l, 'f> Search<'l, 'f> {
     }
 }
 
-/// Whether room on a node would probably be made in vain. Healthy instances would move for that each time the failure expires.
-fn has_failed_to_start(ledger: &Ledger<'_>, instance: usize, node: NodeId) -> bool {
-    let cluster = ledger.fleet.cluster;
-    let mut records = cluster[node].attributes.iter().filter_map(|(name, _)| name.strip_prefix(FAILED_START));
-    records.any(|primitive| ledger.unit(instance).parts.iter().any(|part| cluster[part.leaf].xml_id == primitive))
-}
-
 /// The instances that might leave a node for another one: its partners, and then the largest that are easier to place.
 fn pushable(ledger: &Ledger<'_>, instance: usize, node: NodeId, moves_healthy: bool, is_forced: bool) -> Vec<usize> {
     let mut guests = Vec::from_iter(ledger.guests(node).filter(|&other| may_move(ledger, other, node, moves_healthy)));
@@ -200,7 +193,8 @@ fn pushable(ledger: &Ledger<'_>, instance: usize, node: NodeId, moves_healthy: b
         return guests;
     }
     let (rivals, size) = (Vec::from_iter(ledger.rivals(ledger.get(instance).unit, node)), ledger.size(instance));
-    let choices = |at: usize| ledger.unit(at).parts[0].scores.open_nodes().saturating_sub(ledger.unit(at).partners.len());
+    let choices =
+        |at: usize| ledger.unit(at).parts[0].scores.open_nodes(ledger.fleet).saturating_sub(ledger.unit(at).partners.len());
     let is_easier =
         |other: usize| ledger.size(other) > 0 && (is_forced || ledger.size(other) < size || choices(other) > choices(instance));
     guests.retain(|&other| rivals.contains(&other) || is_easier(other));

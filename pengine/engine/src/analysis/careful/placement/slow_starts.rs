@@ -1,6 +1,7 @@
-//! Keeps a promotable clone serving while one of its replicas is still starting (NODE-96).
+//! Keeps a clone serving while one of its replicas is still starting (NODE-96).
 //!
-//! The start of a replica can take hours if it copies a database, and the service would have no primary until then.
+//! The start of a replica can take hours if it copies a database, and a promotion or the recovery of another replica would
+//! wait until then.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +11,7 @@ use crate::analysis::record::Entry;
 use crate::model::{ActionId, ActionKey, BanReason, NodeId, Precautions, ResourceId, Role, SchedulerState, Task};
 use crate::schedule::Schedule;
 
-/// A start that is under way, and that a promotion need not wait for.
+/// A start that is under way, and that the other replicas need not wait for.
 #[derive(Debug, Clone)]
 pub struct UnawaitedStart {
     primitive: String,
@@ -23,12 +24,21 @@ pub struct UnawaitedStart {
     followers: BTreeSet<u32>,
 }
 
+impl UnawaitedStart {
+    /// Follows a plan whose steps get higher numbers, all below `end`.
+    pub(super) fn renumber(&mut self, offset: u32, end: u32) {
+        for numbers in [&mut self.promotions, &mut self.followers] {
+            *numbers = numbers.iter().map(|number| number + offset).filter(|&number| number < end).collect();
+        }
+    }
+}
+
 /// The node on which a replica is starting beside others that were up before. Otherwise it may be a cold start, in which the slowest
 /// replica can have the newest data.
 pub(super) fn joining_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Option<NodeId> {
     let (cluster, clone) = (&run.cluster, run.cluster.top_of(leaf));
     // Each notification has to reach all instances, and one that is starting could not answer.
-    let is_suitable = cluster[leaf].start_pending && cluster[clone].promotable && !cluster[leaf].notify;
+    let is_suitable = cluster[leaf].start_pending && !cluster[leaf].notify;
     let node = cluster.healthy_node(leaf).filter(|_| is_suitable && cluster.replica_rules(clone).has_any())?;
     let entries = |leaf: ResourceId, node: NodeId| run.history_on(leaf, node).into_iter().flat_map(Entry::all_in);
     let began = entries(leaf, node).find(Entry::is_pending)?.changed_at()?;
@@ -47,7 +57,7 @@ pub(super) fn joining_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Option
 
 /// Lets the others compete for the promotion, whatever score a starting replica has.
 pub(super) fn pass_over_starting_replicas(run: &SchedulerState<'_>, precautions: &mut Precautions) {
-    for leaf in run.cluster.resources.ids() {
+    for leaf in run.cluster.resources.ids().filter(|&leaf| run[run.cluster.top_of(leaf)].promotable) {
         let Some(node) = joining_node(run, leaf) else { continue };
         let bans = precautions.bans.entry(BanReason::Starting).or_default();
         bans.entry(run[leaf].xml_id.clone()).or_default().insert(run[node].name.clone());
@@ -81,7 +91,7 @@ fn numbers(actions: impl Iterator<Item = ActionId>) -> BTreeSet<u32> {
 }
 
 impl Plan {
-    /// If a promotion need not wait for a start that is under way, leaves out all steps of that instance, and all that waits for them
+    /// If the other replicas need not wait for a start that is under way, leaves out all steps of that instance, and all that waits for them
     /// except the promotion. Returns whether it has.
     pub fn go_on_without_start(&mut self, primitive: &str, node: &str) -> bool {
         let position = self.unawaited_starts.iter().position(|start| start.primitive == primitive && start.node == node);

@@ -7,11 +7,12 @@ use petgraph::graphmap::DiGraphMap;
 use rustc_hash::FxBuildHasher;
 
 use super::assignments::{Assignment, Claim};
-use super::fleet::{Amounts, Fleet, Home, Part, Partition, Partner, Spread, Unit, UnitKind};
+use super::fleet::{Amounts, Fleet, Home, Part, Partition, Partner, Spread, Unit, UnitKind, available_nodes};
 use super::modelling::{Modelled, Set, foreseen_node};
+use super::rebalance;
 use super::scores::{Row, Rows};
-use super::{MAKE_ROOM, PREEMPTION, rebalance};
-use crate::cib::{Score, is_true};
+use crate::analysis::record::FAILED_START;
+use crate::cib::Score;
 use crate::model::{ActionKey, Cluster, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task};
 use crate::place::promotion_score::agent_score;
 
@@ -20,6 +21,8 @@ struct Builder<'c, 'r> {
     fleet: Fleet<'c>,
     modelled: BTreeSet<ResourceId>,
     stored: BTreeMap<&'c str, Vec<(NodeId, Assignment<'c>)>>,
+    /// The nodes where each primitive has failed soon after its start.
+    failed_starts: BTreeMap<&'c str, Vec<NodeId>>,
     /// The index of each primitive's unit.
     owners: BTreeMap<ResourceId, usize>,
     rows: Rows,
@@ -29,8 +32,14 @@ impl<'c> Fleet<'c> {
     pub fn of(run: &'c SchedulerState<'_>) -> Self {
         let (cluster, modelled) = (&run.cluster, Modelled::of(run));
         let (fleet, stored) = (Self::without_units(run), Assignment::all(cluster));
-        let mut builder =
-            Builder { run, fleet, modelled: modelled.leaves(cluster), stored, owners: BTreeMap::new(), rows: Rows::default() };
+        let mut failed_starts: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (id, node) in cluster.nodes.iter() {
+            for primitive in node.attributes.names().filter_map(|name| name.strip_prefix(FAILED_START)) {
+                failed_starts.entry(primitive).or_default().push(id);
+            }
+        }
+        let (owners, rows) = Default::default();
+        let mut builder = Builder { run, fleet, modelled: modelled.leaves(cluster), stored, failed_starts, owners, rows };
         for set in &modelled.sets {
             builder.add_set(set);
         }
@@ -59,24 +68,11 @@ impl<'c> Fleet<'c> {
                 *room += need;
             }
         }
-        let mut nodes = Vec::from_iter(cluster.nodes.ids().filter(|&node| cluster[node].is_available()));
-        nodes.sort_by_key(|&node| &cluster[node].name);
-        Self {
-            cluster,
-            totals: (0..capacities.len()).map(|at| nodes.iter().map(|node| rooms[node.index()][at].max(0)).sum()).collect(),
-            nodes,
-            capacities,
-            rooms,
-            other_loads: vec![0; cluster.nodes.len()],
-            partitions: Vec::new(),
-            units: Vec::new(),
-            makes_room: is_true(cluster.options.text(MAKE_ROOM)),
-            preempts: !cluster.options.text(PREEMPTION).eq_ignore_ascii_case("never"),
-        }
+        Self::empty(cluster, available_nodes(cluster), capacities, rooms)
     }
 }
 
-fn needs_of(cluster: &Cluster, leaf: ResourceId, capacities: &[&str]) -> Amounts {
+pub(super) fn needs_of(cluster: &Cluster, leaf: ResourceId, capacities: &[&str]) -> Amounts {
     capacities
         .iter()
         .map(|&capacity| cluster.needs(leaf).filter(|&(name, _)| name == capacity).map(|(_, need)| need).sum())
@@ -97,10 +93,21 @@ impl<'c> Builder<'c, '_> {
         let (cluster, leaves) = (self.cluster(), || parts.iter().map(|part| part.leaf));
         // The order of a group may turn the migrations of its members into restarts.
         let is_alone = |leaf: ResourceId| cluster[leaf].parent.is_none_or(|group| cluster[group].children.len() == 1);
+        let priority = leaves().map(|leaf| cluster[cluster.outermost_of(leaf)].priority).max().unwrap_or(0);
+        let first = &cluster[parts[0].leaf];
+        let failed_starts = leaves().filter_map(|leaf| self.failed_starts.get(cluster[leaf].xml_id.as_str())).flatten();
         Unit {
             kind,
             count: 1,
-            priority: leaves().map(|leaf| cluster[cluster.outermost_of(leaf)].priority).max().unwrap_or(0),
+            priority,
+            // A part of a group is of no use alone.
+            may_run_alone: parts.len() > 1 && first.parent.is_none() && first.priority >= priority,
+            primaries: match kind {
+                UnitKind::Clone(clone) => cluster[clone].clone_config().map_or(0, |config| config.promoted_max as usize),
+                UnitKind::Reserved => usize::from(first.next_role == Role::Promoted),
+                UnitKind::Single => 0,
+            },
+            failed_starts: failed_starts.copied().collect(),
             stickiness: leaves().fold(Score::ZERO, |sum, leaf| sum + cluster[leaf].stickiness.max(Score::ZERO)),
             homes: Vec::new(),
             partners: Vec::new(),
@@ -201,11 +208,14 @@ impl<'c> Builder<'c, '_> {
 
     /// A primitive that the scheduler places gets a reservation if it competes.
     fn add_other(&mut self, leaf: ResourceId) {
-        let (cluster, node) = (self.cluster(), foreseen_node(self.run, leaf));
+        let cluster = self.cluster();
         if !cluster.competes(leaf) {
-            node.into_iter().for_each(|node| self.fleet.other_loads[node.index()] += 1);
+            for node in &cluster[leaf].active_on {
+                self.fleet.other_loads[node.index()] += 1;
+            }
             return;
         }
+        let node = foreseen_node(self.run, leaf);
         let scores = cluster.nodes.ids().map(|other| (Some(other) == node).then_some(Score::ZERO)).collect();
         let part = self.part(leaf, scores, node.as_slice(), Vec::new());
         let mut unit = self.unit(UnitKind::Reserved, vec![part]);
@@ -231,6 +241,7 @@ impl<'c> Builder<'c, '_> {
             claim: Claim::Assigned,
             has_part: Vec::new(),
             is_active: false,
+            is_complete: true,
             is_healthy: true,
             is_starting: false,
             is_primary: false,
@@ -248,6 +259,7 @@ impl<'c> Builder<'c, '_> {
                 home.claim = home.claim.max(stored.claim);
                 home.has_grown |= stored.claim.stays() && !stored.covers(cluster, leaf);
             }
+            home.is_complete &= is_active;
             home.has_part.push(is_active || stored.is_some());
             if is_active {
                 let is_stopping = resource.pending.as_ref().is_some_and(|pending| pending.task == Task::Stop);
@@ -294,12 +306,7 @@ impl<'c> Builder<'c, '_> {
         if let Some(known) = self.fleet.partitions.iter().position(|partition| partition.attribute == attribute) {
             return known;
         }
-        let (mut numbers, mut domains) = (BTreeMap::new(), Vec::new());
-        for node in self.cluster().nodes.ids() {
-            let next = numbers.len();
-            domains.push(*numbers.entry(self.cluster().domain_of(node, attribute)).or_insert(next));
-        }
-        self.fleet.partitions.push(Partition { attribute, domains });
+        self.fleet.partitions.push(Partition::of(self.cluster(), attribute));
         self.fleet.partitions.len() - 1
     }
 

@@ -1,0 +1,129 @@
+//! Follows the changes of a document, and says which components they concern.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use rustc_hash::FxHashSet;
+use smol_str::SmolStr;
+
+use super::definitions::Definitions;
+use super::excerpt::SETTINGS;
+use super::hosts::Hosts;
+use super::records::{Records, name_of};
+use crate::cib::{Change, Cib, ElementId, ElementRef, Watch};
+use crate::model::{NodeId, Settings};
+use crate::schedule::{RootContent, SECTIONS};
+
+/// Where the parts of each component and of each node are in a document.
+#[derive(Debug, Clone)]
+pub(super) struct Index {
+    watch: Watch,
+    root: RootContent,
+    pub definitions: Arc<Definitions>,
+    pub hosts: Arc<Hosts>,
+    pub records: Records,
+    pub tickets: Option<ElementId>,
+}
+
+/// What has changed.
+#[derive(Debug, Default)]
+pub(super) struct Changes {
+    /// The names of resources.
+    pub names: Vec<SmolStr>,
+    /// The nodes as they were, if they were read again.
+    pub old_hosts: Option<Arc<Hosts>>,
+}
+
+/// What is left to do after the changes of single records.
+#[derive(Default)]
+struct Outdated {
+    /// Resources, constraints and tags that were added, edited or removed.
+    pieces: Option<FxHashSet<ElementId>>,
+    hosts: bool,
+    states: BTreeSet<ElementId>,
+}
+
+impl Index {
+    /// Also returns all names that the state has. None if the document can't be planned by component.
+    pub fn of(cib: &mut Cib, settings: &Settings) -> Option<(Self, Vec<SmolStr>)> {
+        let (definitions, hosts) = (Definitions::of(cib).filter(|_| !cib.is_too_new())?, Hosts::read(cib, settings)?);
+        let (mut records, mut names) = (Records::default(), Vec::new());
+        for node in hosts.cluster.nodes.ids() {
+            names.extend(records.scan(node, hosts.get(node).parts.state.map(|state| cib.element(state))));
+        }
+        let tickets = cib.section("status")?.child("tickets").map(ElementRef::element_id);
+        let (root, watch) = (RootContent::of(cib), cib.tree_mut().watch());
+        Some((Self { watch, root, definitions: definitions.into(), hosts: hosts.into(), records, tickets }, names))
+    }
+
+    /// None if the changes since the last call may concern all components. The index is of no use then.
+    pub fn follow(&mut self, cib: &mut Cib, settings: &Settings) -> Option<Changes> {
+        let journal = cib.tree_mut().take_changes(&mut self.watch).filter(|_| self.root == RootContent::of(cib))?;
+        let (mut changes, mut outdated) = (Changes::default(), Outdated::default());
+        for change in journal {
+            self.follow_one(cib, change, &mut changes.names, &mut outdated)?;
+        }
+        if let Some(edited) = outdated.pieces {
+            let new = Definitions::of(cib)?;
+            changes.names.extend(new.changed_since(&self.definitions, &edited)?);
+            self.definitions = new.into();
+        }
+        let is_due = self.hosts.cluster.recheck_by.is_some_and(|at| at <= settings.now);
+        if outdated.hosts || is_due || self.hosts.membership != settings.membership {
+            let new = Hosts::read(cib, settings).filter(|new| new.continues(&self.hosts))?;
+            let old = std::mem::replace(&mut self.hosts, new.into());
+            for node in self.hosts.cluster.nodes.ids() {
+                let state = self.hosts.get(node).parts.state;
+                let is_new = node.index() >= old.len() || old.get(node).parts.state != state;
+                if is_new || state.is_some_and(|state| outdated.states.contains(&state)) {
+                    changes.names.extend(self.records.scan(node, state.map(|state| cib.element(state))));
+                }
+            }
+            changes.old_hosts = Some(old);
+        }
+        Some(changes)
+    }
+
+    fn follow_one(&mut self, cib: &Cib, change: Change, names: &mut Vec<SmolStr>, outdated: &mut Outdated) -> Option<()> {
+        let mut path = Vec::from_iter(cib.element(change.place()).ancestry());
+        path.reverse();
+        let removed = if let Change::Removed { element, .. } = change { Some(element) } else { None };
+        match path[..] {
+            // What has left the document since has a change of its own.
+            [top, ..] if top.element_id() != cib.root().element_id() => {}
+            // The root's content was compared.
+            [_] => {}
+            [_, status] if status.name() == "status" => {
+                outdated.hosts |= removed.is_some();
+                removed.is_none_or(|element| Some(element) != self.tickets).then_some(())?;
+            }
+            [_, status, state, ref below @ ..] if status.name() == "status" => {
+                (state.name() == "node_state").then_some(())?;
+                let node = self.hosts.with_state(state.element_id());
+                match node.and_then(|node| self.follow_record(node, below, removed)) {
+                    Some(concerned) => names.extend(concerned),
+                    None => {
+                        outdated.hosts = true;
+                        outdated.states.insert(state.element_id());
+                    }
+                }
+            }
+            [_, _, section, ref below @ ..] if SECTIONS.contains(&section.name()) => {
+                outdated.pieces.get_or_insert_default().extend(below.first().map(|piece| piece.element_id()).or(removed));
+            }
+            [_, _, section, ..] if section.name() == "nodes" => outdated.hosts = true,
+            [_, _, section, ..] if !SETTINGS.contains(&section.name()) => {}
+            _ => return None,
+        }
+        Some(())
+    }
+
+    /// `path` leads from the state of a node to a change. None if that is not about one history or one attribute of a resource.
+    fn follow_record(&mut self, node: NodeId, path: &[ElementRef<'_>], removed: Option<ElementId>) -> Option<Vec<SmolStr>> {
+        match *path {
+            [_, _] => self.records.remove(node, removed?).map(|name| vec![name]),
+            [_, _, record, ..] => name_of(record).map(|_| self.records.add(node, record)),
+            _ => None,
+        }
+    }
+}
