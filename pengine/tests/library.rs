@@ -47,7 +47,7 @@ fn a_schedule_has_status_summary_and_scores_as_values() {
     let online: Vec<_> = snapshot.status().nodes.into_iter().map(|node| (node.name, node.online)).collect();
     assert_eq!(online, [("alice".to_owned(), true), ("bob".to_owned(), true)]);
 
-    let mut schedule = snapshot.schedule();
+    let schedule = snapshot.schedule();
     assert!(matches!(&schedule.summary()[..], [PlannedAction::Resource(start)] if start.resource == "web"));
     let scores = schedule.scores();
     assert!(scores.iter().any(|score| matches!(score, ScoreEntry::Assignment { node, .. } if node == "alice")), "{scores:?}");

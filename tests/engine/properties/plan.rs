@@ -48,7 +48,7 @@ impl<'c> Plan<'c> {
         let blocked = blocked.map(|primitive| (primitive.id.clone(), places(&primitive.nodes))).collect();
         let mut unclean: BTreeSet<_> = status.nodes.into_iter().filter(|node| node.unclean).map(|node| node.name).collect();
         let (mut with_blocked_action, mut cannot_start_again) = (BTreeSet::new(), BTreeSet::new());
-        let mut schedule = snapshot.schedule();
+        let schedule = snapshot.schedule();
         for planned in schedule.summary() {
             match planned {
                 PlannedAction::Resource(action) if action.blocked => with_blocked_action.insert(action.resource),

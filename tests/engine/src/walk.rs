@@ -214,7 +214,7 @@ pub fn partial_plans_on_walk(mut cib: Cib, settings: &Settings, steps: impl Iter
         let diagnostics = whole.diagnostics().to_vec();
         let whole_graph = whole.graph();
         let expected = decisions(whole, &resources);
-        let mut planned = planner.schedule(&mut cib, settings);
+        let planned = planner.schedule(&mut cib, settings);
         if let Some(wrong) = planned.diagnostics().iter().find(|at| !diagnostics.contains(at)) {
             return Err(format!("before step {at}, {step:?}: only the planner says: {wrong}"));
         }
@@ -232,7 +232,7 @@ pub fn partial_plans_on_walk(mut cib: Cib, settings: &Settings, steps: impl Iter
 }
 
 /// The actions of a plan, its summary, the nodes of these resources, and the time of the next check.
-fn decisions(mut schedule: Schedule<'_>, resources: &[String]) -> Vec<String> {
+fn decisions(schedule: Schedule<'_>, resources: &[String]) -> Vec<String> {
     let mut decisions = unnumbered(&schedule.transition());
     decisions.extend(schedule.summary().iter().map(|action| format!("{action:?}")));
     decisions.extend(resources.iter().map(|resource| format!("{resource} on {:?}", schedule.nodes_of(resource))));

@@ -109,7 +109,12 @@ impl State {
             return Some(Input::Core(CoreInput::MembershipChanged(membership)));
         }
         let online = self.core.membership();
-        let gone: Vec<String> = self.workers.keys().filter(|node| !online.has(node)).cloned().collect();
+        // This runs after each input, and both lists are sorted.
+        if self.workers.keys().eq(online.members.iter().map(|node| &node.name)) {
+            return None;
+        }
+        let names = BTreeSet::from_iter(online.members.iter().map(|node| &node.name));
+        let gone: Vec<String> = self.workers.keys().filter(|node| !names.contains(node)).cloned().collect();
         if !gone.is_empty() {
             gone.iter().for_each(|node| self.retire_worker(node));
             self.core.begin_term();

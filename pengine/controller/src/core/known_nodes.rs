@@ -163,10 +163,11 @@ impl<'a> KnownNodes<'a> {
         reconciliation: Reconciliation<'_>,
         corrections: &mut Vec<String>,
     ) -> Result<(), Rejection> {
+        // A correction changes only the entries with one name, so the others stay valid.
+        let mut by_name = entries_by_name(cib);
         for node in &self.nodes {
             let Some(name) = node.name else { continue };
-            let mut same = entries(cib);
-            same.retain(|entry| entry.name.eq_ignore_ascii_case(name));
+            let mut same = by_name.remove(&name.to_ascii_lowercase()).unwrap_or_default();
             // The entry with the right id is the one that was in effect.
             same.sort_by_key(|entry| entry.id != node.id);
             let mut same = same.into_iter();
@@ -245,6 +246,14 @@ impl<'a> KnownNodes<'a> {
         }
         Ok(())
     }
+}
+
+fn entries_by_name(cib: &Cib) -> BTreeMap<String, Vec<Entry>> {
+    let mut by_name = BTreeMap::<_, Vec<_>>::new();
+    for entry in entries(cib) {
+        by_name.entry(entry.name.to_ascii_lowercase()).or_default().push(entry);
+    }
+    by_name
 }
 
 fn mark_of(node: ElementRef<'_>) -> Option<ElementRef<'_>> {

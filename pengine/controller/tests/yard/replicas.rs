@@ -480,7 +480,7 @@ fn a_rollout_ends_although_the_primary_has_failed_meanwhile() {
     }
 }
 
-/// NODE-96
+/// NODE-96: a clone without a primary need not wait either.
 #[test]
 fn a_failed_replica_is_recovered_beside_a_slow_start() {
     let mut sim = Sim::new(base(6).resource(web(3).timeout(secs(900)).min_available(2)));

@@ -76,7 +76,10 @@ impl Executor {
         publish_warnings(context, &decision.diagnostics);
         self.plan_next_check(context, decision.next_check.into_iter().chain(next_retry).min());
         cancel_unwanted_delayed(context, &whole);
-        end_rebalance(context, &whole, decision.is_rebalancing);
+        // A decision has a scope only if no rebalance is requested, and the search for requests reads the attributes of all nodes.
+        if decision.scope.is_none() {
+            end_rebalance(context, &whole, decision.is_rebalancing);
+        }
         let targets = whole.steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
         context.tell(FencerInput::Decided { targets: targets.map(str::to_owned).collect(), reasons: decision.fence_reasons });
         allow_shutdowns(context, &self.transitions, &whole);

@@ -75,6 +75,10 @@ pub(super) fn clearing_after_stops(context: &Context, mut plan: Plan) -> Plan {
     for index in 0..plan.steps.len() {
         let clear = &plan.steps[index];
         let Some(place) = place_of(clear).filter(|place| is_clear(clear) && failed.contains(place)) else { continue };
+        // The record of a failed stop outlasts the clearing, which is what makes the cluster repeat that stop.
+        if has_failed_stop_on(context, place.0, place.1) {
+            continue;
+        }
         let stop = plan.steps_of(Verb::Stop).find(|stop| place_of(stop) == Some(place) && !has_fencing).map(|stop| stop.id);
         match stop {
             // Waiting for a stop that waits for this step would never end.
@@ -88,8 +92,7 @@ pub(super) fn clearing_after_stops(context: &Context, mut plan: Plan) -> Plan {
 
 /// Whether the last result of an instance of a resource on a node is a failed stop.
 fn has_failed_stop_on(context: &Context, resource: &str, node: &str) -> bool {
-    let mut failed = context.document.histories().filter(|&(on, history)| on == node && has_failed_stop(history));
-    failed.any(|(_, history)| history.id().map(base_name) == Some(base_name(resource)))
+    context.document.histories_of(&[base_name(resource)].into()).any(|(on, history)| on == node && has_failed_stop(history))
 }
 
 /// How often operations of a resource failed on a node.

@@ -168,10 +168,10 @@ fn note_pending_nodes(context: &mut Context) {
 /// Forgets the states of nodes that neither the configuration nor corosync's list has any more (NODE-41).
 pub(in crate::core) fn forget_removed_nodes(context: &mut Context) {
     let (cib, known) = (context.document.cib(), context.members.known(context.settings.has_cluster));
-    let is_configured = |name: &str| configured_nodes(cib).any(|node| node.attr("uname") == Some(name));
+    let configured = BTreeSet::from_iter(configured_nodes(cib).filter_map(|node| node.attr("uname")));
     let states = node_states(cib).filter(|&state| RemoteState::in_element(state).is_none());
     let states = states.filter_map(|state| state.attr("uname").zip(state.id()));
-    let removed = states.filter(|(name, id)| !is_configured(name) && known.excludes(name, id));
+    let removed = states.filter(|(name, id)| !configured.contains(name) && known.excludes(name, id));
     for node in removed.map(|(name, _)| name.to_owned()).collect::<Vec<_>>() {
         context.share(SharedChange::Status(StatusChange::NodeRemoved { node }));
     }
