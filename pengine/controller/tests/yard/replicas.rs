@@ -496,3 +496,23 @@ fn a_failed_replica_is_recovered_beside_a_slow_start() {
     sim.settled();
     assert_eq!(sim.places("web").len(), 4);
 }
+
+/// NODE-96: a restart of all replicas includes the starting one, so it can't be finished before that start.
+#[test]
+fn no_healthy_replica_stops_for_the_rest_of_a_slow_start() {
+    for (resource, changed) in [(web(2).spread_over("zone"), "web"), (web(2).min_available(2), "base")] {
+        let config = base(6).resources([resource.timeout(secs(900)), Resource::new("base")]).order(start("base"), start("web"));
+        let mut sim = Sim::new(config);
+        sim.delay = |work| matches!(work, Work::Start { resource, .. } if resource == "web").then_some(secs(400));
+        sim.run(secs(5), false, &mut |_, _| {});
+        sim.apply(Change::scale("web", 3)).unwrap();
+        sim.run(secs(5), false, &mut |_, _| {});
+        sim.story();
+        sim.apply(Change::parameter(changed, "version", 2)).unwrap();
+        sim.run(secs(60), false, &mut |_, _| {});
+        assert_eq!(sim.story(), "");
+        sim.delay = |_| None;
+        sim.settled();
+        assert_eq!(sim.places("web").len(), 3);
+    }
+}

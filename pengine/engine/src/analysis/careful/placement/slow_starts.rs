@@ -18,6 +18,8 @@ pub struct UnawaitedStart {
     node: String,
     /// The primitives of its clone.
     members: BTreeSet<String>,
+    /// Those that are healthy, each with its node.
+    serving: BTreeSet<(String, String)>,
     /// The numbers of the milestones with which the clone's promotions begin.
     promotions: BTreeSet<u32>,
     /// Those of the actions that are ordered after the start of the clone. The plan takes that for done, so they don't wait in it.
@@ -38,7 +40,9 @@ impl UnawaitedStart {
 pub(super) fn joining_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Option<NodeId> {
     let (cluster, clone) = (&run.cluster, run.cluster.top_of(leaf));
     // Each notification has to reach all instances, and one that is starting could not answer.
-    let is_suitable = cluster[leaf].start_pending && !cluster[leaf].notify;
+    // In an ordered clone, no two instances may start at once.
+    let is_ordered = || cluster[clone].clone_config().is_some_and(|config| config.ordered);
+    let is_suitable = cluster[leaf].start_pending && !cluster[leaf].notify && !is_ordered();
     let node = cluster.healthy_node(leaf).filter(|_| is_suitable && cluster.replica_rules(clone).has_any())?;
     let entries = |leaf: ResourceId, node: NodeId| run.history_on(leaf, node).into_iter().flat_map(Entry::all_in);
     let began = entries(leaf, node).find(Entry::is_pending)?.changed_at()?;
@@ -74,7 +78,10 @@ impl Schedule<'_> {
             let started = run.plan.with_key(clone, ActionKey::once(Task::Running));
             let followers = started.iter().flat_map(|&action| run.plan.graph.neighbors(action));
             let is_of_other = |&action: &ActionId| run[action].resource.is_some_and(|other| run.cluster.top_of(other) != clone);
+            let home =
+                |member: ResourceId| Some((run[member].xml_id.clone(), run[run.cluster.healthy_node(member)?].name.clone()));
             found.push(UnawaitedStart {
+                serving: run.cluster.leaves(clone).into_iter().filter_map(home).collect(),
                 primitive: run[leaf].xml_id.clone(),
                 node: run[node].name.clone(),
                 members: run.cluster.leaves(clone).into_iter().map(|member| run[member].xml_id.clone()).collect(),
@@ -98,15 +105,35 @@ impl Plan {
         let Some(start) = position.map(|position| self.unawaited_starts.remove(position)) else { return false };
         let is_of_instance = |step: &PlanStep| step.primitive() == primitive && step.node() == Some(node);
         let waiting = self.with_dependents(is_of_instance);
+        let mut replaced = Vec::new();
         for index in 0..self.steps.len() {
             if start.promotions.contains(&self.steps[index].id) {
-                self.steps[index].inputs = self.inputs_beside(&start, &self.steps[index].inputs, &waiting);
+                let inputs = self.inputs_beside(&start, &self.steps[index].inputs, &waiting);
+                replaced.push((index, std::mem::replace(&mut self.steps[index].inputs, inputs)));
             }
         }
         let mut left_out = self.with_dependents(|step| is_of_instance(step) || start.followers.contains(&step.id));
+        if self.interrupts_service(&start, &left_out) {
+            for (index, inputs) in replaced {
+                self.steps[index].inputs = inputs;
+            }
+            return false;
+        }
         left_out.extend(self.premature_stops(&start, &left_out));
         *self = std::mem::take(self).without(|step| left_out.contains(&step.id));
         true
+    }
+
+    /// Whether the other steps would stop or demote a healthy replica, while a start or promotion has to wait for the slow start.
+    fn interrupts_service(&self, start: &UnawaitedStart, left_out: &BTreeSet<u32>) -> bool {
+        let is_of_sibling = |step: &&PlanStep| start.members.contains(step.primitive()) && step.node() != Some(&start.node);
+        let is_serving = |step: &PlanStep| {
+            step.node().is_some_and(|node| start.serving.contains(&(step.primitive().to_owned(), node.to_owned())))
+        };
+        [(Verb::Stop, Verb::Start), (Verb::Demote, Verb::Promote)].into_iter().any(|(down, up)| {
+            self.calls_of(down).any(|step| !left_out.contains(&step.id) && is_serving(step))
+                && self.calls_of(up).filter(is_of_sibling).any(|step| left_out.contains(&step.id))
+        })
     }
 
     /// The same inputs without the starting replica. A milestone that waits for it is replaced by what else it waits for.
