@@ -1,7 +1,8 @@
 """What needs a starting replica waits for it, but the primary and its address move meanwhile.
 
 Situation: a third replica is slow to start, and another replica gets the best promotion score.
-Right result: the address follows the new primary at once. The proxy and the backup on the slow node start only after its replica.
+Right result: the address follows the new primary at once. The proxy and the backup on the slow node start only after
+its replica.
 """
 
 SECONDS = 60

@@ -114,6 +114,21 @@ fn the_resource_that_has_grown_moves() {
     assert_eq!(sim.change(Change::need("x", "mem", 6)), "stop x on a, start x on b");
 }
 
+/// NODE-68: the two are planned apart, but the host is short of room until the grown one has left.
+#[test]
+fn a_restart_waits_for_a_neighbour_that_has_outgrown_the_host() {
+    let config = hosts(&["a", "b"], 8).resources([job("x", 4).timeout(secs(60)), job("y", 4)]);
+    let mut sim = Sim::with(config, &[("x", "a"), ("y", "a")]);
+    sim.delay = |work| matches!(work, Work::Stop { resource, .. } if resource == "x").then_some(secs(30));
+    sim.apply(Change::need("x", "mem", 6)).unwrap();
+    sim.run(secs(2), false, &mut |_, _| {});
+    sim.crash("y", "a");
+    sim.run(secs(15), false, &mut |_, _| {});
+    assert_eq!(sim.story(), "stop x on a, stop y on a");
+    sim.settled();
+    assert_eq!((sim.places("x"), sim.places("y")), (vec!["b".to_owned()], vec!["a".to_owned()]));
+}
+
 /// A cordon refuses only new resources (NODE-91).
 #[test]
 fn a_cordoned_node_keeps_and_restarts_what_it_has() {

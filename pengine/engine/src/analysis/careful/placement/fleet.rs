@@ -106,8 +106,6 @@ pub(super) struct Home {
     /// For each part, whether it is active or assigned there.
     pub has_part: Vec<bool>,
     pub is_active: bool,
-    /// All parts are active there.
-    pub is_complete: bool,
     pub is_healthy: bool,
     pub is_starting: bool,
     pub is_primary: bool,

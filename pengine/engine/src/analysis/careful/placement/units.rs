@@ -241,7 +241,6 @@ impl<'c> Builder<'c, '_> {
             claim: Claim::Assigned,
             has_part: Vec::new(),
             is_active: false,
-            is_complete: true,
             is_healthy: true,
             is_starting: false,
             is_primary: false,
@@ -259,7 +258,6 @@ impl<'c> Builder<'c, '_> {
                 home.claim = home.claim.max(stored.claim);
                 home.has_grown |= stored.claim.stays() && !stored.covers(cluster, leaf);
             }
-            home.is_complete &= is_active;
             home.has_part.push(is_active || stored.is_some());
             if is_active {
                 let is_stopping = resource.pending.as_ref().is_some_and(|pending| pending.task == Task::Stop);

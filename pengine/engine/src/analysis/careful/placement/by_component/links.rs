@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use petgraph::unionfind::UnionFind;
 
 use super::super::fleet::Amounts;
-use super::choices::{Placed, Placement};
+use super::choices::{Choice, Placed, Placement};
 use super::model::{Model, Occupied};
 use crate::model::NodeId;
 
@@ -30,10 +30,9 @@ pub(super) fn linked(components: &[(&Model, &Placed)], placement: &Placement) ->
             }
             traffic.holders.push(at);
         }
-        for (unit, choice) in model.units.iter().zip(&placed.choices) {
-            for node in choice.nodes().filter(|&node| !unit.home(node).is_some_and(|home| home.is_complete && !home.has_grown)) {
-                nodes.entry(node).or_default().arrivals.push(at);
-            }
+        // An instance that stays counts, too, because a restart also waits while its node is short of room.
+        for node in placed.choices.iter().flat_map(Choice::nodes) {
+            nodes.entry(node).or_default().arrivals.push(at);
         }
     }
     let (mut sets, mut is_linked) = (UnionFind::new(components.len()), vec![false; components.len()]);

@@ -68,7 +68,7 @@ impl Cast {
         special.extend(hosts.probed.iter().filter(|node| histories[node.index()] < definition.primitives.len()));
         // Most clones have at most three instances.
         let spares = if definition.has_clone { 4 } else { 1 };
-        Some(Self { special: special.into_iter().collect(), spares: Some(spares).filter(|_| !definition.reads_all_nodes) })
+        Some(Self { special: special.into_iter().collect(), spares: (!definition.reads_all_nodes).then_some(spares) })
     }
 }
 
