@@ -295,7 +295,7 @@ fn a_guest_without_a_fence_device_is_not_foreseen_to_be_fenced() {
 fn only_a_whole_bundle_goes_into_maintenance() {
     let life = Life::new(0);
     let error = life.cluster.preview(&Change::maintenance("box-0", true)).unwrap_err();
-    assert!(error.to_string().contains("pengine resource maintenance box on"), "{error}");
+    assert!(error.to_string().contains("put the bundle into maintenance instead"), "{error}");
     assert!(life.cluster.preview(&Change::maintenance("g1", true)).is_ok());
 }
 

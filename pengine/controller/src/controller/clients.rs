@@ -114,7 +114,7 @@ impl State {
         } else if let Some((_, refusal)) = own.as_mut().filter(|(id, _)| *id == address.request) {
             *refusal = answer.refusal();
         } else if let Some(refusal) = answer.refusal() {
-            self.notify(Notice::ChangeRefused { reason: refusal.to_string() });
+            self.notify(Notice::ChangeRefused { reason: refusal.text_for_programs().unwrap_or_else(|| refusal.to_string()) });
         }
     }
 }

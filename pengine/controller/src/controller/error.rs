@@ -94,6 +94,9 @@ impl Error {
     }
 
     pub(super) fn of(rejection: Rejection) -> Self {
+        if let Some(text) = rejection.text_for_programs() {
+            return Self::Refused(text);
+        }
         match rejection.into() {
             Refusal::Unknown { what, id, .. } if what == "node" => Self::UnknownNode(id),
             Refusal::Unknown { what, id, .. } if what == "resource" => Self::UnknownResource(id),

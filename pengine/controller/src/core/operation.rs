@@ -222,6 +222,11 @@ impl Operation {
         self.meta("CRM_meta_notify_type").zip(self.meta("CRM_meta_notify_operation"))
     }
 
+    /// Whether its instance belongs to a promotable clone.
+    pub(super) fn is_of_promotable_clone(&self) -> bool {
+        self.meta("CRM_meta_promoted_max").is_some()
+    }
+
     /// The role that a monitor is configured for.
     pub(super) fn role(&self) -> Option<&str> {
         self.meta("CRM_meta_role")

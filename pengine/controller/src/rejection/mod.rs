@@ -1,6 +1,7 @@
-//! Why the core refuses a call. This is the only place with words for that.
+//! Why the core refuses a call. This module is the only place with words for that.
 
 mod denial;
+mod for_programs;
 mod pause_obstacle;
 mod stuck_removal;
 

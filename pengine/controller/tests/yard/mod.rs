@@ -5,3 +5,4 @@ mod judge;
 mod life;
 mod replicas;
 mod room;
+mod slow_starts;

@@ -12,11 +12,11 @@ use super::room::{hosts, job, problems};
 use pengine_test_world::yard::hosts::{Phase, Sim, places};
 use pengine_test_world::yard::services::{base, zone_of};
 
-fn web(replicas: u32) -> Resource {
+pub(super) fn web(replicas: u32) -> Resource {
     Resource::new("web").parameter("version", 1).monitor(secs(10)).instances(replicas)
 }
 
-fn database(name: &str) -> Resource {
+pub(super) fn database(name: &str) -> Resource {
     Resource::new(name).kind("db").monitor(secs(10)).needs("mem", 1).promotable(Promotion::ByScore).instances(3)
 }
 
@@ -266,7 +266,7 @@ fn with_slow_start(more: impl FnOnce(ConfigBuilder) -> ConfigBuilder) -> (Sim, S
     (sim, starting)
 }
 
-fn with_address(config: ConfigBuilder) -> ConfigBuilder {
+pub(super) fn with_address(config: ConfigBuilder) -> ConfigBuilder {
     config.resource(Resource::new("ip")).colocate("ip", promoted("db"), Score::MUST).order(promote("db"), start("ip"))
 }
 

@@ -200,3 +200,10 @@ fn answers_name_no_shell_commands_and_no_options() {
         assert!(!text.contains(" --") && !text.contains("pengine ") && !text.contains("crm_"), "{text}");
     }
 }
+
+#[test]
+fn a_refusal_names_no_command_line() {
+    let mut sim = Sim::new(hosts(&["a"], 8).resource(job("old", 8)).option("admission", "fits"));
+    let refusal = sim.apply(Change::create(Config::builder().resource(job("big", 8)))).unwrap_err().to_string();
+    assert!(refusal.starts_with("nothing was changed") && refusal.contains("big") && !refusal.contains("--"), "{refusal}");
+}

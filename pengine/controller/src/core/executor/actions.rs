@@ -7,7 +7,8 @@ use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
 use super::migrations::note_departure;
-use super::notifications::{note_end, note_success};
+use super::notifications::note_success;
+use super::overtaken_notifications::refresh_if_overtaken;
 use super::runner::TransitionRunner;
 use super::shutdown::{allow_shutdowns_among, look_at_leaving_nodes_after};
 use super::{ActionPlace, Executor};
@@ -47,6 +48,9 @@ impl Executor {
     pub fn end_transitions(&mut self, context: &mut Context, fencer: &Fencer) {
         for runner in self.transitions.take_ended_earlier().into_iter().chain(self.transitions.take_ended_current()) {
             end_transition(context, fencer, &runner);
+            self.end_notifications(context, &runner);
+            // A late notification may have waited for the end of this transition, and nothing else need happen after it.
+            self.send_inherited_notifications(context);
         }
     }
 
@@ -92,9 +96,10 @@ impl Executor {
     }
 
     fn start_operation(&mut self, context: &mut Context, place: ActionPlace, step: &PlanStep, call: &AgentInput) {
-        let Some(mut operation) = Operation::of_step(step, place.transition, &context.settings.run_id) else {
+        let Some(operation) = Operation::of_step(step, place.transition, &context.settings.run_id) else {
             return self.end_action(context, place, false);
         };
+        let Some(mut operation) = refresh_if_overtaken(context, operation) else { return self.end_action(context, place, true) };
         if context.is_remote(&operation.node) && !context.is_online(&operation.node) {
             // The transition goes on, because it may be about to connect the node. Nobody heeds the result of a notification.
             let is_notification = operation.notification().is_some();
@@ -135,7 +140,6 @@ fn end_transition(context: &mut Context, fencer: &Fencer, runner: &TransitionRun
     context.counters.transitions += 1;
     context.counters.incomplete += u64::from(!complete);
     context.publish(Happening::Ended { number: runner.number(), complete });
-    note_end(context, context.transition_key(runner.number()));
     look_at_leaving_nodes_after(context, fencer, runner);
     if complete && has_recovered_from_promotion(context, runner.plan()) {
         context.decide_after(0, "an instance has recovered from a failed promotion");

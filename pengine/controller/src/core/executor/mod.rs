@@ -12,6 +12,7 @@ mod independence;
 mod last_primaries;
 mod migrations;
 pub(super) mod notifications;
+mod overtaken_notifications;
 mod refusals;
 pub(super) mod removed_order;
 mod results;
@@ -61,7 +62,7 @@ pub(super) struct Executor {
     has_full_batch: bool,
     timer: DecisionTimer,
     backoff: Backoff,
-    /// The transitions of earlier terms that still owe notifications.
+    /// The transitions that still owe notifications, but have no runner: those of earlier terms, and those with late ones.
     inherited: BTreeSet<TransitionKey>,
     /// The last configuration that demoted instances were compared with.
     compared_configuration: Option<Version>,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::Operation;
+use crate::core::{Operation, base_name};
 
 /// Identifies a transition in the whole cluster.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -61,6 +61,15 @@ impl OwedNotifications {
 
     pub(crate) fn steps(&self, transition: &TransitionKey) -> Option<&BTreeMap<u32, OwedStep>> {
         self.0.iter().find(|(key, _)| key == transition).map(|(_, steps)| steps)
+    }
+
+    /// The notifications that are owed for a primitive, each with its transition. Earlier transitions come first.
+    pub(crate) fn of_primitive<'o>(&'o self, primitive: &'o str) -> impl Iterator<Item = (&'o TransitionKey, &'o Operation)> {
+        let all = self.0.iter().flat_map(|(key, steps)| steps.values().map(move |step| (key, step)));
+        all.filter_map(move |(key, step)| match step {
+            OwedStep::Notification { operation, .. } if base_name(&operation.resource) == primitive => Some((key, &**operation)),
+            _ => None,
+        })
     }
 
     /// Adds what another node knew when all daemons crashed. A step that either has seen succeed is no longer owed.

@@ -37,7 +37,7 @@ pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed
 pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
-pub use placement::{AssignmentChange, AvoidableLoss, MAKE_ROOM, PREEMPTION, Relocation, UnawaitedStart};
+pub use placement::{AssignmentChange, AvoidableLoss, MAKE_ROOM, PREEMPTION, Relocation, UnawaitedStart, notification_list};
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};

@@ -33,6 +33,9 @@ pub struct Plan {
     /// The starts under way that a promotion doesn't wait for.
     #[cfg_attr(feature = "serde", serde(skip))]
     pub unawaited_starts: Vec<UnawaitedStart>,
+    /// The notifications that starting replicas get after their starts, if the steps that these wait for have succeeded.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub late_notifications: Vec<PlanStep>,
 }
 
 /// The inputs of the steps of a plan, by the numbers of the steps.
@@ -103,6 +106,7 @@ impl From<Transition> for Plan {
             swapping: Vec::new(),
             unawaited_remotes: Places::new(),
             unawaited_starts: Vec::new(),
+            late_notifications: Vec::new(),
         }
     }
 }
@@ -118,11 +122,19 @@ impl Plan {
     #[must_use]
     pub fn without(mut self, is_left_out: impl Fn(&PlanStep) -> bool) -> Self {
         if self.steps.iter().any(&is_left_out) {
-            let left_out = self.with_dependents(is_left_out);
+            let mut left_out = self.with_dependents(is_left_out);
             self.steps.retain(|step| !left_out.contains(&step.id));
+            for late in std::mem::take(&mut self.late_notifications) {
+                if late.inputs.iter().any(|input| left_out.contains(input)) {
+                    left_out.insert(late.id);
+                } else {
+                    self.late_notifications.push(late);
+                }
+            }
             // Milestones alone do nothing.
             if self.steps.iter().all(|step| matches!(step.work, StepWork::Milestone)) {
                 self.steps.clear();
+                self.late_notifications.clear();
             }
         }
         self

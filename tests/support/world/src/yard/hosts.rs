@@ -37,6 +37,8 @@ pub struct Sim {
     /// How many probes there were.
     pub probes: usize,
     trace: Vec<Work>,
+    /// The notifications that were sent. A test that wants them sets this to an empty list.
+    pub notifications: Option<Vec<Job>>,
     /// These override how long a job takes, and how it ends.
     pub delay: fn(&Work) -> Option<Duration>,
     pub fault: Fault,
@@ -65,6 +67,7 @@ impl Sim {
             hosts,
             probes: 0,
             trace: Vec::new(),
+            notifications: None,
             delay: |_| None,
             fault: Box::new(|_| None),
             queue: BTreeMap::new(),
@@ -191,6 +194,9 @@ impl Sim {
     fn begin(&mut self, job: Job, watcher: Watcher<'_>) {
         let work = job.work();
         self.probes += usize::from(matches!(work, Work::Monitor { interval: None, .. }));
+        if let (Work::Notify { .. }, Some(sent)) = (work, &mut self.notifications) {
+            sent.push(job.clone());
+        }
         let usual_ms = match work {
             Work::Monitor { .. } => self.rng.u64(10..60),
             _ => {

@@ -8,7 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::assignments::{Assignment, Claim};
 use crate::analysis::careful::{Plan, PlanStep, StepWork, Verb};
 use crate::analysis::record::Entry;
-use crate::model::{ActionId, ActionKey, BanReason, NodeId, Precautions, ResourceId, Role, SchedulerState, Task};
+use crate::cib::is_true;
+use crate::model::{ActionId, ActionKey, BanReason, NodeId, NotifyPhase, Precautions, ResourceId, Role, SchedulerState, Task};
 use crate::schedule::Schedule;
 
 /// A start that is under way, and that the other replicas need not wait for.
@@ -18,10 +19,14 @@ pub struct UnawaitedStart {
     node: String,
     /// The primitives of its clone.
     members: BTreeSet<String>,
+    /// No two of their instances may start at once.
+    is_ordered: bool,
     /// Those that are healthy, each with its node.
     serving: BTreeSet<(String, String)>,
-    /// The numbers of the milestones with which the clone's promotions begin.
-    promotions: BTreeSet<u32>,
+    /// The primitives of the interleaved clones that start after it. Only their instances on the same node wait.
+    paired: BTreeSet<String>,
+    /// The numbers of the steps that need not wait for the starting replica.
+    unhindered: BTreeSet<u32>,
     /// Those of the actions that are ordered after the start of the clone. The plan takes that for done, so they don't wait in it.
     followers: BTreeSet<u32>,
 }
@@ -29,9 +34,22 @@ pub struct UnawaitedStart {
 impl UnawaitedStart {
     /// Follows a plan whose steps get higher numbers, all below `end`.
     pub(super) fn renumber(&mut self, offset: u32, end: u32) {
-        for numbers in [&mut self.promotions, &mut self.followers] {
+        for numbers in [&mut self.unhindered, &mut self.followers] {
             *numbers = numbers.iter().map(|number| number + offset).filter(|&number| number < end).collect();
         }
+    }
+
+    /// Whether a step is for the clone, or for an interleaved one that follows it.
+    fn concerns(&self, step: &PlanStep) -> bool {
+        self.members.contains(step.primitive()) || self.paired.contains(step.primitive())
+    }
+
+    /// Whether a step has to wait for this start, whatever its inputs are.
+    fn holds_up(&self, step: &PlanStep) -> bool {
+        let (is_beside, starts) = (step.node() == Some(&self.node), step.verb == Verb::Start);
+        is_beside && step.primitive() == self.primitive && step.verb != Verb::Notify
+            || is_beside && starts && self.paired.contains(step.primitive())
+            || self.is_ordered && starts && self.members.contains(step.primitive())
     }
 }
 
@@ -39,11 +57,7 @@ impl UnawaitedStart {
 /// replica can have the newest data.
 pub(super) fn joining_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Option<NodeId> {
     let (cluster, clone) = (&run.cluster, run.cluster.top_of(leaf));
-    // Each notification has to reach all instances, and one that is starting could not answer.
-    // In an ordered clone, no two instances may start at once.
-    let is_ordered = || cluster[clone].clone_config().is_some_and(|config| config.ordered);
-    let is_suitable = cluster[leaf].start_pending && !cluster[leaf].notify && !is_ordered();
-    let node = cluster.healthy_node(leaf).filter(|_| is_suitable && cluster.replica_rules(clone).has_any())?;
+    let node = cluster.healthy_node(leaf).filter(|_| cluster[leaf].start_pending && cluster.replica_rules(clone).has_any())?;
     let entries = |leaf: ResourceId, node: NodeId| run.history_on(leaf, node).into_iter().flat_map(Entry::all_in);
     let began = entries(leaf, node).find(Entry::is_pending)?.changed_at()?;
     let was_up = |entry: Entry<'_>| {
@@ -74,23 +88,67 @@ impl Schedule<'_> {
         for leaf in run.cluster.resources.ids() {
             let Some(node) = joining_node(run, leaf) else { continue };
             let clone = run.cluster.top_of(leaf);
-            let promotions = run.plan.with_key(clone, ActionKey::once(Task::Promote));
-            let started = run.plan.with_key(clone, ActionKey::once(Task::Running));
-            let followers = started.iter().flat_map(|&action| run.plan.graph.neighbors(action));
-            let is_of_other = |&action: &ActionId| run[action].resource.is_some_and(|other| run.cluster.top_of(other) != clone);
+            let chain = interleaved_chain(run, clone);
             let home =
                 |member: ResourceId| Some((run[member].xml_id.clone(), run[run.cluster.healthy_node(member)?].name.clone()));
             found.push(UnawaitedStart {
                 serving: run.cluster.leaves(clone).into_iter().filter_map(home).collect(),
                 primitive: run[leaf].xml_id.clone(),
                 node: run[node].name.clone(),
-                members: run.cluster.leaves(clone).into_iter().map(|member| run[member].xml_id.clone()).collect(),
-                promotions: numbers(promotions.iter().copied()),
-                followers: numbers(followers.filter(is_of_other)),
+                members: primitives(run, &[clone]),
+                is_ordered: run[clone].clone_config().is_some_and(|config| config.ordered),
+                paired: primitives(run, &chain[1..]),
+                unhindered: numbers(unhindered_actions(run, leaf, &chain)),
+                followers: numbers(after_start(run, clone).filter(|&action| paired_clone(run, action).is_none())),
             });
         }
         found
     }
+}
+
+/// The actions of other resources that are ordered after the start of a clone.
+fn after_start(run: &SchedulerState<'_>, clone: ResourceId) -> impl Iterator<Item = ActionId> {
+    let keys = [ActionKey::once(Task::Running), ActionKey::notification(NotifyPhase::ConfirmedPost, Task::Running)];
+    let started = keys.into_iter().flat_map(move |key| run.plan.with_key(clone, key).to_vec());
+    let later = started.flat_map(|action| run.plan.graph.neighbors(action));
+    later.filter(move |&action| run[action].resource.is_some_and(|other| run.cluster.top_of(other) != clone))
+}
+
+/// The interleaved clone whose starts begin with this action.
+fn paired_clone(run: &SchedulerState<'_>, action: ActionId) -> Option<ResourceId> {
+    let clone = run[action].resource.filter(|_| run[action].key.task == Task::Start)?;
+    (run[clone].is_clone() && run[clone].meta("interleave").is_some_and(is_true)).then_some(clone)
+}
+
+/// A clone, and then the interleaved clones that start after it, directly or after each other.
+fn interleaved_chain(run: &SchedulerState<'_>, clone: ResourceId) -> Vec<ResourceId> {
+    let (mut chain, mut next) = (vec![clone], 0);
+    while let Some(&first) = chain.get(next) {
+        for then in after_start(run, first).filter_map(|action| paired_clone(run, action)) {
+            if !chain.contains(&then) {
+                chain.push(then);
+            }
+        }
+        next += 1;
+    }
+    chain
+}
+
+/// The milestones before the promotions of the first clone, before the starts of the others, and before their notifications. Also the
+/// stops of the other replicas, which in an ordered clone can follow that of the starting one.
+fn unhindered_actions(run: &SchedulerState<'_>, leaf: ResourceId, chain: &[ResourceId]) -> impl Iterator<Item = ActionId> {
+    let siblings = run[chain[0]].children.iter().filter(|&&instance| !run.cluster.leaves(instance).contains(&leaf));
+    let mut keys = Vec::from_iter(siblings.map(|&instance| (instance, ActionKey::once(Task::Stop))));
+    for (index, &clone) in chain.iter().enumerate() {
+        let task = if index == 0 { Task::Promote } else { Task::Start };
+        keys.extend([(clone, ActionKey::once(task)), (clone, ActionKey::notification(NotifyPhase::Pre, task))]);
+        keys.extend([Task::Running, Task::Stopped].map(|done| (clone, ActionKey::notification(NotifyPhase::Post, done))));
+    }
+    keys.into_iter().flat_map(|(clone, key)| run.plan.with_key(clone, key).to_vec())
+}
+
+fn primitives(run: &SchedulerState<'_>, clones: &[ResourceId]) -> BTreeSet<String> {
+    clones.iter().flat_map(|&clone| run.cluster.leaves(clone)).map(|leaf| run[leaf].xml_id.clone()).collect()
 }
 
 fn numbers(actions: impl Iterator<Item = ActionId>) -> BTreeSet<u32> {
@@ -98,30 +156,38 @@ fn numbers(actions: impl Iterator<Item = ActionId>) -> BTreeSet<u32> {
 }
 
 impl Plan {
-    /// If the other replicas need not wait for a start that is under way, leaves out all steps of that instance, and all that waits for them
-    /// except the promotion. Returns whether it has.
+    /// If the other replicas need not wait for a start that is under way, leaves out all steps of that instance, and all that really
+    /// needs them. Returns whether it has.
     pub fn go_on_without_start(&mut self, primitive: &str, node: &str) -> bool {
         let position = self.unawaited_starts.iter().position(|start| start.primitive == primitive && start.node == node);
         let Some(start) = position.map(|position| self.unawaited_starts.remove(position)) else { return false };
-        let is_of_instance = |step: &PlanStep| step.primitive() == primitive && step.node() == Some(node);
-        let waiting = self.with_dependents(is_of_instance);
-        let mut replaced = Vec::new();
-        for index in 0..self.steps.len() {
-            if start.promotions.contains(&self.steps[index].id) {
-                let inputs = self.inputs_beside(&start, &self.steps[index].inputs, &waiting);
-                replaced.push((index, std::mem::replace(&mut self.steps[index].inputs, inputs)));
+        let mut rest = self.clone();
+        let absent = rest.absent_primitives(&start);
+        let unheard = rest.take_notifications(|step| step.node() == Some(node) && absent.contains(step.primitive()));
+        let waiting = rest.with_dependents(|step| start.holds_up(step));
+        for index in 0..rest.steps.len() {
+            if start.unhindered.contains(&rest.steps[index].id) {
+                rest.steps[index].inputs = rest.inputs_beside(&start, &rest.steps[index].inputs, &waiting);
             }
         }
-        let mut left_out = self.with_dependents(|step| is_of_instance(step) || start.followers.contains(&step.id));
-        if self.interrupts_service(&start, &left_out) {
-            for (index, inputs) in replaced {
-                self.steps[index].inputs = inputs;
-            }
+        let mut left_out = rest.with_dependents(|step| start.holds_up(step) || start.followers.contains(&step.id));
+        if rest.interrupts_service(&start, &left_out) {
             return false;
         }
-        left_out.extend(self.premature_stops(&start, &left_out));
-        *self = std::mem::take(self).without(|step| left_out.contains(&step.id));
+        let premature = rest.premature_stops(&start, &left_out);
+        left_out = rest.with_dependents(|step| left_out.contains(&step.id) || premature.contains(&step.id));
+        rest.correct_notifications(&left_out, &absent, node);
+        rest.notify_later(unheard.into_iter().filter(|step| step.primitive() == primitive));
+        *self = rest.without(|step| left_out.contains(&step.id));
         true
+    }
+
+    /// The starting primitive, and those that have to start after it on its node. None of them could answer a notification there.
+    fn absent_primitives(&self, start: &UnawaitedStart) -> BTreeSet<String> {
+        let waiting = self.with_dependents(|step| start.holds_up(step));
+        let starts = self.calls_of(Verb::Start).filter(|step| step.node() == Some(&start.node) && start.concerns(step));
+        let later = starts.filter(|step| waiting.contains(&step.id)).map(|step| step.primitive().to_owned());
+        later.chain([start.primitive.clone()]).collect()
     }
 
     /// Whether the other steps would stop or demote a healthy replica, while a start or promotion has to wait for the slow start.
@@ -144,7 +210,7 @@ impl Plan {
             match steps.get(&input) {
                 _ if !seen.insert(input) => {}
                 Some(step) if matches!(step.work, StepWork::Milestone) => open.extend(&step.inputs),
-                Some(step) if start.members.contains(step.primitive()) && step.node() == Some(&start.node) => {}
+                Some(step) if start.holds_up(step) || start.concerns(step) && step.node() == Some(&start.node) => {}
                 _ => found.push(input),
             }
         }
@@ -162,7 +228,9 @@ impl Plan {
             }
         }
         let needed = self.inputs().reach(&own);
+        let starts = self.calls_of(Verb::Start).filter(|step| !left_out.contains(&step.id));
+        let restarted = BTreeSet::from_iter(starts.filter_map(PlanStep::place));
         let stops = self.calls_of(Verb::Stop).filter(|stop| delayed.contains(stop.primitive()) && !needed.contains(&stop.id));
-        stops.map(|stop| stop.id).collect()
+        stops.filter(|stop| stop.place().is_none_or(|place| !restarted.contains(&place))).map(|stop| stop.id).collect()
     }
 }
