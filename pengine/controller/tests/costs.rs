@@ -28,7 +28,7 @@ fn passes(world: &mut World, event: impl FnOnce(&mut World)) -> [usize; 5] {
 }
 
 #[test]
-fn an_event_makes_few_whole_passes_in_a_fleet_of_any_size() {
+fn a_change_makes_no_whole_pass_in_a_fleet_of_any_size() {
     for vms in [200, 400].into_iter().step_by(sample::step()) {
         let hosts: Vec<String> = (0..HOSTS).map(|number| format!("host{number}")).collect();
         let config = Config::builder().nodes(&hosts).fencing(Fencing::ByCaller).resources((0..vms).map(vm));
@@ -36,6 +36,8 @@ fn an_event_makes_few_whole_passes_in_a_fleet_of_any_size() {
         world.after(Event::members(&hosts, true));
         let apply = |change: Change| move |world: &mut World| world.cluster.apply(world.now, change).unwrap();
 
+        // The first change makes the index of the configuration.
+        passes(world, apply(Change::stop("vm0")));
         let table = [
             ("add", passes(world, apply(Change::update(Config::builder().resource(vm(vms)))))),
             ("stop", passes(world, apply(Change::stop("vm1")))),
@@ -48,12 +50,12 @@ fn an_event_makes_few_whole_passes_in_a_fleet_of_any_size() {
             ("monitors", passes(world, |world| drop(world.run_for(secs(60))))),
         ];
         let expected = [
-            ("add", [2, 4, 2, 0, 0]),
-            ("stop", [1, 3, 1, 0, 0]),
-            ("start", [1, 3, 1, 0, 0]),
-            ("move", [1, 3, 1, 0, 0]),
-            ("remove", [4, 10, 4, 0, 0]),
-            ("preview", [1, 3, 1, 0, 1]),
+            ("add", [0, 0, 0, 0, 0]),
+            ("stop", [0, 0, 0, 0, 0]),
+            ("start", [0, 0, 0, 0, 0]),
+            ("move", [0, 0, 0, 0, 0]),
+            ("remove", [0, 0, 0, 0, 0]),
+            ("preview", [0, 0, 0, 0, 1]),
             ("status", [0, 0, 0, 0, 1]),
             ("explain", [0, 0, 0, 0, 1]),
             ("monitors", [0, 0, 0, 0, 0]),

@@ -41,6 +41,8 @@ pub use analysis::{audit, careful, comparison, explain, fencing, interruption, r
 pub use base::limits::{Excess, Limit, Limits};
 #[cfg(feature = "count-passes")]
 pub use base::passes::Passes;
+#[doc(hidden)]
+pub use base::passes::uncounted;
 pub use base::shell::{pengine_command, shell_word};
 #[cfg(feature = "check")]
 pub use base::spelling;

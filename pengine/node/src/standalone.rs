@@ -183,7 +183,11 @@ impl StandaloneNode {
                 self.memo.note_shared_change(&change, self.controller.core().document());
                 self.logger.note_shared_change(now.epoch_s, &change);
             }
-            CoreOutput::Command(_) | CoreOutput::ReportHandled { .. } | CoreOutput::Adopted(_) | CoreOutput::Abandoned(_) => {}
+            CoreOutput::Command(_)
+            | CoreOutput::ReportHandled { .. }
+            | CoreOutput::Drafted(_)
+            | CoreOutput::Adopted(_)
+            | CoreOutput::Abandoned(_) => {}
         }
     }
 

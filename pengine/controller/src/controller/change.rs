@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use pengine::audit::Admission;
 use pengine::careful::{CORDON, REBALANCE, Rebalance};
-use pengine::cib::ElementRef;
+use pengine::cib::{ElementRef, Patch};
 use pengine::config::{Config, ConfigBuilder, busy_node_text};
 use pengine::explain::{self, Measure};
 use pengine::record::ticket_states;
@@ -309,6 +309,15 @@ impl Controller {
     }
 }
 
+/// Whether an update of the whole configuration is accepted, too, and gives the same pieces.
+fn has_same_effect(patch: &Patch, update: &ConfigBuilder, cib: &Cib) -> bool {
+    pengine::uncounted(|| {
+        let mut patched = Config::in_use(cib).cib().clone();
+        patch.apply(&mut patched);
+        update.update(cib).is_ok_and(|whole| Patch::between(whole.cib(), &patched) == Some(Patch::default()))
+    })
+}
+
 impl State {
     pub(super) fn apply(&mut self, change: Change) -> Result<(), Error> {
         if !change.has_steps() {
@@ -337,8 +346,16 @@ impl State {
     pub(super) fn ask_for(&self, change: Change) -> Result<Ask, Error> {
         let change = match change.0 {
             Kind::Update(parts) => {
-                self.check_not_leaving(|id| parts.has_primitive(id))?;
-                self.replacement(parts.update(self.core.document().cib())?.cib())?
+                self.check_not_leaving(|id| parts.resource_ids().any(|own| own == id))?;
+                let document = self.core.document();
+                if let Some(patch) = document.patch_for(&parts) {
+                    debug_assert!(
+                        has_same_effect(&patch, &parts, document.cib()),
+                        "the whole configuration is updated otherwise"
+                    );
+                    return Ok(Ask::Patch(patch));
+                }
+                self.replacement(parts.update(document.cib())?.cib())?
             }
             Kind::Replace(cib) => {
                 let document = Document::new(&cib).map_err(Error::refused)?;
@@ -347,8 +364,8 @@ impl State {
                 self.replacement(&cib)?
             }
             Kind::Add(parts) => {
-                let resources = self.core.document().cib().resources().into_iter().flat_map(ElementRef::descendants);
-                return match resources.filter_map(ElementRef::id).find(|id| parts.has_primitive(id)) {
+                let existing = parts.resource_ids().find(|id| self.core.document().resource(id).is_some()).map(str::to_owned);
+                return match existing {
                     Some(id) => Err(Error::Refused(format!("'{id}' exists already"))),
                     None => self.ask_for(Change(Kind::Update(parts))),
                 };

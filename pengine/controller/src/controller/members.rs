@@ -110,22 +110,22 @@ impl State {
         }
         let online = self.core.membership();
         // This runs after each input, and both lists are sorted.
-        if self.workers.keys().eq(online.members.iter().map(|node| &node.name)) {
+        if self.workers.by_node().keys().eq(online.members.iter().map(|node| &node.name)) {
             return None;
         }
         let names = BTreeSet::from_iter(online.members.iter().map(|node| &node.name));
-        let gone: Vec<String> = self.workers.keys().filter(|node| !names.contains(node)).cloned().collect();
+        let gone: Vec<String> = self.workers.by_node().keys().filter(|node| !names.contains(node)).cloned().collect();
         if !gone.is_empty() {
             gone.iter().for_each(|node| self.retire_worker(node));
             self.core.begin_term();
             // This event changes nothing, and brings the effects of the new term.
             return Some(Input::Core(CoreInput::NodeListChanged(NodeList::default())));
         }
-        let node = online.members.iter().find(|node| !self.workers.contains_key(&node.name))?.name.clone();
+        let node = online.members.iter().find(|node| !self.workers.by_node().contains_key(&node.name))?.name.clone();
         let mut worker = Host::new(node.clone());
         worker.restore_instances(self.members.away.remove(&node).unwrap_or_default());
         self.members.fenced.remove(&node);
-        self.workers.insert(node.clone(), worker);
+        self.workers.insert(&node, worker);
         Some(Input::WorkerStarted(node))
     }
 

@@ -17,8 +17,9 @@ mod routing;
 mod saving;
 mod status;
 mod time;
+mod workers;
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use pengine::Cib;
 use pengine::config::Config;
@@ -26,7 +27,7 @@ use pengine::transition::Work;
 use serde::{Deserialize, Serialize};
 
 use crate::core::{CallResult, Core, CoreInput, CoreOutput, Settings, StateChange};
-use crate::worker::{Host, WorkerEffect};
+use crate::worker::WorkerEffect;
 
 pub use change::{Change, Loss, rebalance_change};
 pub use clients::Message;
@@ -81,7 +82,7 @@ pub struct Controller {
 struct State {
     core: Core,
     /// The workers that are in this process, by node. Commands for other nodes are an [`Output`].
-    workers: BTreeMap<String, Host>,
+    workers: workers::Workers,
     clock: Clock,
     members: Members,
     jobs: JobList,
@@ -235,7 +236,7 @@ impl State {
                 return self.jobs.cancel(now, node, call).map(|ended| ended.at(now));
             }
             // The caller saves the whole controller when it wants to.
-            Output::Core(CoreOutput::Save { version, .. }) => {
+            Output::Core(CoreOutput::Save { version, .. } | CoreOutput::Drafted(version)) => {
                 return Some(Input::Core(CoreInput::Saved(version, Ok(()))));
             }
             Output::Core(effect) => self.note(effect),

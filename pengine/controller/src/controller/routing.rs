@@ -3,13 +3,13 @@
 //! `pengined` uses a controller at this level, because it calls agents, saves configurations and replicates the state itself. A
 //! node alone gives it its worker. The coordinator of a cluster gives it none, and sends the commands to the other nodes.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use pengine_control::{Event as ClusterEvent, Happening};
 
 use super::{Controller, State};
-use crate::core::{CallId, CallResult, ChannelEvent, Core, CoreInput, CoreOutput, Now};
-use crate::worker::{Host, WorkerEffect};
+use crate::core::{CallId, CallResult, ChannelEvent, Core, CoreInput, CoreOutput, Now, StateChange};
+use crate::worker::{Concerned, Host, WorkerEffect};
 
 /// Something that has happened.
 #[derive(Debug)]
@@ -63,7 +63,7 @@ impl Traffic {
 impl Controller {
     /// A controller with this core, and with the workers of these nodes.
     pub fn around(core: Core, nodes: impl IntoIterator<Item = String>) -> Self {
-        let workers = nodes.into_iter().map(|node| (node.clone(), Host::new(node))).collect();
+        let workers = BTreeMap::from_iter(nodes.into_iter().map(|node| (node.clone(), Host::new(node)))).into();
         let (clock, members, jobs, notices, clients) = Default::default();
         Self { state: State { core, workers, clock, members, jobs, notices, clients } }
     }
@@ -93,17 +93,17 @@ impl Controller {
     }
 
     pub fn hosts(&self) -> impl Iterator<Item = &Host> {
-        self.state.workers.values()
+        self.state.workers.by_node().values()
     }
 
     pub fn hosts_mut(&mut self) -> impl Iterator<Item = &mut Host> {
-        self.state.workers.values_mut()
+        self.state.workers.iter_mut().map(|(_, worker)| worker)
     }
 }
 
 impl State {
     pub(super) fn deadline(&self) -> Option<u64> {
-        self.workers.values().filter_map(Host::deadline).chain(self.core.deadline()).min()
+        self.workers.deadline().into_iter().chain(self.core.deadline()).min()
     }
 
     pub(super) fn step(&mut self, now: Now, input: Input) -> Vec<Output> {
@@ -126,8 +126,9 @@ impl State {
                 }
             }
             Input::Tick => {
-                for (node, worker) in &mut self.workers {
-                    traffic.take(now, node, worker, |worker| worker.tick(now, self.core.document()));
+                for node in self.workers.due(now.monotonic_ms) {
+                    let Some(worker) = self.workers.get_mut(&node) else { continue };
+                    traffic.take(now, &node, worker, |worker| worker.tick(now, self.core.document()));
                 }
                 traffic.events.push_back(CoreInput::Tick);
             }
@@ -137,7 +138,18 @@ impl State {
                 self.route(now, effect, &mut traffic);
             }
         }
+        self.workers.note_deadlines();
         traffic.outputs
+    }
+
+    /// The nodes whose workers a change of the state may concern. Any of them may be the host of a remote node.
+    fn workers_for(&self, change: &StateChange) -> Vec<String> {
+        let all = self.workers.by_node();
+        match Host::concerned_by(change) {
+            Concerned::None => Vec::new(),
+            Concerned::One(node) if all.contains_key(node) => vec![node.to_owned()],
+            Concerned::One(_) | Concerned::All => all.keys().cloned().collect(),
+        }
     }
 
     fn route(&mut self, now: Now, effect: CoreOutput, traffic: &mut Traffic) {
@@ -155,7 +167,8 @@ impl State {
             },
             CoreOutput::StateChanged(change) => {
                 let place = traffic.outputs.len();
-                for (node, worker) in &mut self.workers {
+                for node in &self.workers_for(&change) {
+                    let Some(worker) = self.workers.get_mut(node) else { continue };
                     traffic.take(now, node, worker, |worker| worker.handle_state_change(&change));
                     if change.forgets_history_on(node) {
                         traffic.take(now, node, worker, |worker| look_for_unconfigured(&self.core, now, worker));

@@ -45,6 +45,9 @@ pub enum Ask {
         with_forecast: bool,
     },
     Change(Change),
+    /// Apply a patch that has passed the checks of the configuration. Only an embedded controller asks for this, and no socket can.
+    #[serde(skip)]
+    Patch(pengine::cib::Patch),
     /// A move or a ban with a role or a lifetime.
     Move(Move),
     /// Drops the history of a resource, on one node or on all that are online.
@@ -245,6 +248,7 @@ impl Ask {
             | Self::Unsupported { .. } => false,
             Self::Agent(request) => request.needs_write(),
             Self::Change(_)
+            | Self::Patch(_)
             | Self::Move(_)
             | Self::Refresh { .. }
             | Self::RestartOn { .. }

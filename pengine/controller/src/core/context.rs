@@ -228,9 +228,24 @@ impl Context {
         pengine::Settings { now: self.now.epoch_s, membership: online.collect(), ..pengine::Settings::default() }
     }
 
-    /// The instances that are active according to a document.
+    /// Makes earlier settings those of the present moment. The list of a fleet's members rarely has to be made anew.
+    pub fn refresh_settings(&self, settings: &mut pengine::Settings) {
+        let members = self.members.online().members.iter().map(|member| &member.name);
+        if !members.eq(settings.membership.iter().map(|known| &known.node)) {
+            *settings = self.engine_settings();
+        }
+        settings.now = self.now.epoch_s;
+    }
+
+    /// The instances that are active according to a document, which may have only some nodes.
     pub fn active_in(&self, cib: &Cib) -> Vec<PrimitiveStatus> {
-        let status = Snapshot::read_under(cib, &self.engine_settings(), Policy::Careful).status();
+        let nodes =
+            BTreeSet::from_iter(cib.section("nodes").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id));
+        let members = self.members.online().members.iter();
+        let known = members.filter(|member| nodes.contains(member.id.as_str()) || node_state(cib, &member.name).is_some());
+        let membership = known.map(|member| NodeMembership::new(&member.name, NodeState::Online)).collect();
+        let settings = pengine::Settings { now: self.now.epoch_s, membership, ..pengine::Settings::default() };
+        let status = Snapshot::read_under(cib, &settings, Policy::Careful).status();
         status.primitives_with_connections().into_iter().filter(|primitive| !primitive.nodes.is_empty()).cloned().collect()
     }
 

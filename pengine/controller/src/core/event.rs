@@ -64,6 +64,8 @@ pub enum CoreOutput {
         /// The document without its status section.
         xml: String,
     },
+    /// The same for a caller that stores no configurations, so that no text is written.
+    Drafted(Version),
     /// The configuration with this version was saved, and takes effect.
     Adopted(Version),
     /// The configuration with this version could not be saved, and is given up.

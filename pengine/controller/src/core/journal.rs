@@ -46,6 +46,11 @@ impl Journal {
         Self { is_off: true, ..Self::default() }
     }
 
+    /// Whether the caller keeps texts: the inputs, and each configuration.
+    pub(super) fn is_kept(&self) -> bool {
+        !self.is_off
+    }
+
     pub(super) fn take_inputs(&mut self) -> Vec<TransitionInput> {
         std::mem::take(&mut self.inputs)
     }

@@ -88,6 +88,7 @@ pub use fencing::reset_times::SbdTimes;
 pub(crate) use fencing::split_fencing_key;
 pub use fencing::{ASK_AUTOMATIC, Banishment, HISTORY_SECTION, IS_AUTOMATIC, WATCHDOG_AGENT, lists, watchdog_problem};
 use fencing::{Fencer, FencerInput};
+pub(crate) use instances::Nodes;
 pub use journal::NO_TRANSITION;
 pub(crate) use known_nodes::configured_nodes;
 pub use known_nodes::{NodeList, TO_BE_REMOVED};

@@ -69,9 +69,9 @@ fn without_watchdog(context: &Context) -> Vec<(&str, WatchdogFlaw)> {
 
 /// Fails if a change of the configuration adds an obstacle. The limits are judged before the list of nodes is corrected, so that they
 /// never keep a node out.
-pub(super) fn check_new(context: &Context, changed: &Cib) -> Result<(), Rejection> {
+pub(super) fn check_new(context: &Context, before: &Cib, changed: &Cib) -> Result<(), Rejection> {
     let of = |cib| within_limits(cib, context.now.epoch_s, &without_watchdog(context));
-    let new = of(changed).into_iter().find(|found| !of(context.document.cib()).contains(found));
+    let new = of(changed).into_iter().find(|found| !of(before).contains(found));
     new.map_or(Ok(()), |obstacle| Err(Rejection::Obstacle(obstacle.to_string())))
 }
 

@@ -261,7 +261,7 @@ impl<'o> Rehearsal<'o> {
         for output in outputs {
             match output {
                 CoreOutput::Command(command) => self.commands.push_back((*command, true)),
-                CoreOutput::Save { version, .. } => inputs.push(CoreInput::Saved(version, Ok(()))),
+                CoreOutput::Save { version, .. } | CoreOutput::Drafted(version) => inputs.push(CoreInput::Saved(version, Ok(()))),
                 CoreOutput::StateChanged(change) => {
                     if let StateChange::Fenced { node: fenced } = *change {
                         self.agents.switch_off(&fenced);

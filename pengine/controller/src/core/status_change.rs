@@ -120,7 +120,7 @@ pub(super) fn node_states(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
 
 /// The state of a node.
 pub(super) fn node_state<'c>(cib: &'c Cib, node: &str) -> Option<ElementRef<'c>> {
-    node_states(cib).find(|state| state.attr("uname").is_some_and(|name| name.eq_ignore_ascii_case(node)))
+    cib.section("status")?.states_named(node).first().copied()
 }
 
 /// The name under which the state has the node with this id.

@@ -7,7 +7,7 @@ use pengine::cib::{ElementRef, write_xml};
 use pengine::{Cib, Settings};
 
 /// A configuration travels to the other nodes in one message, and they drop messages of more than 256 MiB.
-const MAX_CONFIGURATION_MIB: usize = 64;
+pub(super) const MAX_CONFIGURATION_MIB: usize = 64;
 
 /// Linux runs no program with an environment variable of 128 KiB. Even the stop would fail, and get one node after the other fenced.
 const MAX_PARAMETER_KIB: usize = 127;
@@ -36,6 +36,11 @@ pub(super) fn check_configuration(before: &Cib, after: &Cib, now: i64) -> Result
     if let Some(name) = oversized_parameters(after).find(|name| oversized_parameters(before).all(|known| known != *name)) {
         return Err(Rejection::HugeParameter { name: name.to_owned(), most_kib: MAX_PARAMETER_KIB });
     }
+    Ok(())
+}
+
+/// Checks the size of a whole configuration. One that was too large before can still be changed.
+pub(super) fn check_size(before: &Cib, after: &Cib) -> Result<(), Rejection> {
     let size = |cib: &Cib| cib.root().child("configuration").map_or(0, |section| write_xml(section).len());
     let new_size = size(after);
     if new_size > MAX_CONFIGURATION_MIB << 20 && new_size > size(before) {

@@ -41,6 +41,14 @@ struct Remote {
     has_instances: bool,
 }
 
+/// The workers that a change of the state concerns.
+pub(crate) enum Concerned<'c> {
+    None,
+    /// That of this node.
+    One(&'c str),
+    All,
+}
+
 impl Host {
     /// A node that runs nothing yet.
     #[must_use]
@@ -218,12 +226,20 @@ impl Host {
 
     /// Handles a change of the state, which may end calls and recurring operations.
     pub fn handle_state_change(&mut self, change: &StateChange) -> Vec<WorkerEffect> {
-        let is_meant = |worker: &Worker| match change {
-            StateChange::RecurringCancelled { node, .. } | StateChange::HistoriesRemoved { node, .. } => *node == worker.node,
-            StateChange::Forgotten { .. } | StateChange::FailuresForgotten { .. } => true,
-            _ => false,
+        let is_meant = |worker: &Worker| match Self::concerned_by(change) {
+            Concerned::None => false,
+            Concerned::One(node) => node == worker.node,
+            Concerned::All => true,
         };
         self.on_all(is_meant, |worker| worker.handle_state_change(change))
+    }
+
+    pub(crate) fn concerned_by(change: &StateChange) -> Concerned<'_> {
+        match change {
+            StateChange::RecurringCancelled { node, .. } | StateChange::HistoriesRemoved { node, .. } => Concerned::One(node),
+            StateChange::Forgotten { .. } | StateChange::FailuresForgotten { .. } => Concerned::All,
+            _ => Concerned::None,
+        }
     }
 
     /// A process of a resource has exited on this node. That may make its monitor due (EXEC-32).

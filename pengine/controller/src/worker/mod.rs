@@ -26,6 +26,7 @@ use crate::core::{
 };
 
 pub use crate::core::{InstanceChange, StartedInstance};
+pub(crate) use host::Concerned;
 pub use host::Host;
 pub use serving::{Service, ServiceRole, Unavailable};
 

@@ -76,7 +76,8 @@ impl Worker {
             return Err(Unavailable::Unsure);
         }
         self.check_own_work(&primitives, service.role)?;
-        let (part, settings) = (document.part_with(&primitives, cib), Settings { now: now.epoch_s, ..Settings::default() });
+        let (part, settings) =
+            (document.part_with(&primitives, cib, crate::core::Nodes::All), Settings { now: now.epoch_s, ..Settings::default() });
         let status = Snapshot::read_under(part.as_ref().unwrap_or(cib), &settings, Policy::Careful).status();
         if !status.nodes.iter().any(|node| node.name == self.node && node.online && !node.unclean) {
             return Err(Unavailable::Unsure);

@@ -29,3 +29,13 @@ pub(crate) fn count(add: impl FnOnce(&mut Passes)) {
 
 #[cfg(not(feature = "count-passes"))]
 pub(crate) fn count(_: impl FnOnce(&mut Passes)) {}
+
+/// Does work that only a debug assertion needs, and so doesn't count.
+#[doc(hidden)]
+pub fn uncounted<T>(work: impl FnOnce() -> T) -> T {
+    let mut before = Passes::default();
+    count(|passes| before = *passes);
+    let result = work();
+    count(|passes| *passes = before);
+    result
+}

@@ -41,6 +41,9 @@ pub(crate) use document::parse_document;
 #[cfg(feature = "configure")]
 pub(crate) use document::parse_tree;
 pub use document::{Cib, CibError, TIME_ZONE};
+#[cfg(feature = "check")]
+#[doc(hidden)]
+pub use document::{Patch, PieceIndex, Reach};
 pub use editable::EditableCib;
 // Programs that use the library don't need these items. They stay public, because earlier versions had them.
 pub use escape::write_attribute;

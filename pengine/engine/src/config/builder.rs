@@ -172,11 +172,10 @@ impl ConfigBuilder {
         self
     }
 
-    /// Whether it adds or replaces the primitive with this id.
+    /// The ids of the primitives and groups that it adds or replaces.
     #[doc(hidden)]
-    #[must_use]
-    pub fn has_primitive(&self, id: &str) -> bool {
-        self.resources.iter().any(|resource| resource.contains(id))
+    pub fn resource_ids(&self) -> impl Iterator<Item = &str> {
+        self.resources.iter().flat_map(Resource::ids)
     }
 
     /// Makes a new configuration.

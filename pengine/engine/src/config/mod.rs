@@ -25,6 +25,7 @@ mod merge;
 mod node;
 mod options;
 mod part;
+mod patch;
 mod resource;
 mod rule;
 mod state;

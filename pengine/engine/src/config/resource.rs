@@ -303,8 +303,8 @@ impl Resource {
         resource
     }
 
-    pub(super) fn contains(&self, id: &str) -> bool {
-        self.id == id || self.members.iter().flatten().any(|member| member.id == id)
+    pub(super) fn ids(&self) -> impl Iterator<Item = &str> {
+        std::iter::once(self).chain(self.members.iter().flatten()).map(|resource| resource.id.as_str())
     }
 
     /// Whether it or a member needs a capacity.

@@ -86,6 +86,8 @@ impl Coordinator {
             CoreOutput::Share(change) => Message::SharedChanged(Box::new(change)),
             CoreOutput::ReportHandled { node, number } => Message::ReportHandled { node, number },
             CoreOutput::Save { version, xml } => Message::Save { version, xml },
+            // Only a core that keeps no inputs has this.
+            CoreOutput::Drafted(_) => return None,
             CoreOutput::Adopted(version) => Message::Adopted(version),
             CoreOutput::Abandoned(version) => Message::Abandoned(version),
             CoreOutput::Answer(address, answer) => self.message_for_answer(address, *answer)?,

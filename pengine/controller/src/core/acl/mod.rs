@@ -153,6 +153,7 @@ fn check_call(context: &Context, requester: &Requester, rights: &Rights, call: &
         }
         // The first is refused for everybody. Changes of the configuration are checked when they are made.
         Ask::Unsupported { .. }
+        | Ask::Patch(_)
         | Ask::SetMatchingAttributes { lifetime: Lifetime::Forever, .. }
         | Ask::Agent(
             AgentRequest::SetOption { .. }

@@ -202,7 +202,8 @@ fn option_values(context: &Context, name: &str, set: Option<&str>) -> Result<Age
 }
 
 fn utilization(context: &Context, of: &UtilizationOwner, name: &str) -> Result<AgentAnswer, Rejection> {
-    let mut scratch = context.document.without_histories();
+    let resource = if let UtilizationOwner::Resource(resource) = of { Some(resource.as_str()) } else { None };
+    let mut scratch = context.document.scratch(resource);
     let mut editor = Editor::new(&mut scratch);
     let owner = match of {
         UtilizationOwner::Node(node) => editor.node_entry(node)?,
@@ -212,7 +213,7 @@ fn utilization(context: &Context, of: &UtilizationOwner, name: &str) -> Result<A
 }
 
 fn parameter(context: &Context, resource: &str, name: &str, meta: bool) -> Result<AgentAnswer, Rejection> {
-    let mut scratch = context.document.without_histories();
+    let mut scratch = context.document.scratch(Some(base_name(resource)));
     let mut editor = Editor::new(&mut scratch);
     let element = editor.resource(base_name(resource))?;
     let kind = if meta { "meta_attributes" } else { "instance_attributes" };

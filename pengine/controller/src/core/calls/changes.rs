@@ -96,7 +96,8 @@ pub(super) fn state_change_for(context: &Context, change: &Change) -> Result<Opt
     if !change.is_of_state() {
         return Ok(None);
     }
-    let mut scratch = context.document.without_histories();
+    let resource = if let Change::Resource { resource, .. } = change { Some(resource.as_str()) } else { None };
+    let mut scratch = context.document.scratch(resource);
     let mut editor = Editor::new(&mut scratch);
     Ok(Some(match change {
         Change::Resource { resource, change: ResourceChange::Cleanup { node } } => {

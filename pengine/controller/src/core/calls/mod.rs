@@ -104,6 +104,10 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Rej
             }
         }
         Ask::Change(change) => return changes::change(core, call, change),
+        Ask::Patch(patch) => {
+            context.tell(ExecutorInput::ForgetRepetitions);
+            return Ok(Next::Configure(ConfigurationChange::Patch { patch: patch.clone(), is_checked: true }));
+        }
         Ask::Move(wish) => {
             context.tell(ExecutorInput::ForgetRepetitions);
             return Ok(Next::Configure(ConfigurationChange::Move(wish.clone(), call.terms.checks)));

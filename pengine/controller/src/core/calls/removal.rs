@@ -2,25 +2,27 @@
 
 use crate::core::configurator::guard::may_write_anything;
 use crate::core::configurator::removal::running_and_removed;
-use crate::core::configurator::{ConfigurationChange, draft};
+use crate::core::configurator::{ConfigurationChange, smallest_draft};
 use crate::core::{Ask, Call, Core, Mode, Rehearsal};
 use crate::rejection::Rejection;
 
 /// Fails if a call removes primitives that would not stop. A busy cluster can't tell, and finds out by trying.
 pub(super) fn rehearse(core: &Core, call: &Call) -> Result<(), Rejection> {
     let context = &core.context;
-    let Ask::Change(change) = &call.what else { return Ok(()) };
-    if call.mode != Mode::Do
-        || call.by.remote.is_some()
-        || !context.situation.is_at_rest
-        || !may_write_anything(change)
-        || can_stop_anything(core)
-    {
+    if call.mode != Mode::Do || call.by.remote.is_some() || !context.situation.is_at_rest {
+        return Ok(());
+    }
+    let change = match &call.what {
+        Ask::Change(change) if may_write_anything(change) => ConfigurationChange::Command(change.clone()),
+        Ask::Patch(patch) => ConfigurationChange::Patch { patch: patch.clone(), is_checked: true },
+        _ => return Ok(()),
+    };
+    if can_stop_anything(core) {
         return Ok(());
     }
     // The change itself reports any other error.
-    let draft = draft(context, &ConfigurationChange::Command(change.clone()));
-    if !draft.is_ok_and(|draft| !running_and_removed(context, &draft.cib).is_empty()) {
+    let draft = smallest_draft(context, &change, &[]);
+    if !draft.is_ok_and(|draft| !running_and_removed(context, &draft).is_empty()) {
         return Ok(());
     }
     let mut rehearsal = Rehearsal::of(core).with_failing_fencing();

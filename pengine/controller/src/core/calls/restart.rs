@@ -20,7 +20,7 @@ use crate::verdict::Issue;
 
 /// Restarts the instances of a resource on one node.
 pub(super) fn restart_on(core: &mut Core, by: &Caller, resource: &str, node: &str) -> Result<Answer, Rejection> {
-    let node = Editor::new(&mut core.context.document.without_histories()).node_name(node)?;
+    let node = Editor::new(&mut core.context.document.scratch(None)).node_name(node)?;
     let restart = Change::Resource { resource: resource.to_owned(), change: ResourceChange::Restart };
     let Some(StateChange::Forgotten { primitives, what, .. }) = state_change_for(&core.context, &restart)? else {
         return Ok(core.context.changed());

@@ -6,8 +6,8 @@ use pengine::careful::{CORDON, MIN_AVAILABLE, PREEMPTION, SPREAD_MAX, SPREAD_OVE
 use pengine::cib::{ElementRef, write_xml};
 
 use super::{PendingChange, Stage};
-use crate::core::Checks;
 use crate::core::context::Context;
+use crate::core::{Checks, Draft};
 use crate::rejection::Rejection;
 
 /// The settings that only the placer reads, each with the section that it is in.
@@ -20,24 +20,25 @@ const SETTINGS: [(&str, &str); 6] = [
     (ADMISSION, "crm_config"),
 ];
 
-pub(super) fn check_admission(context: &Context, pending: &PendingChange, changed: &Cib) -> Result<(), Rejection> {
+pub(super) fn check_admission(context: &Context, pending: &PendingChange, draft: &Draft) -> Result<(), Rejection> {
     if pending.terms.checks == Checks::Nothing || !pending.change.is_by_person() || !matches!(pending.stage, Stage::Requested) {
         return Ok(());
     }
-    check_all_nodes_know(context, changed)?;
+    let (present, changed) = (context.document.before(draft), &draft.cib);
+    check_all_nodes_know(context, present, changed)?;
     let Some(admission) = context.document.named_option(&[ADMISSION]).and_then(Admission::parse) else { return Ok(()) };
     // A standby or a maintenance gives up redundancy on purpose, and a roll must be able to do that.
-    let present = context.document.cib();
     let differs = |section| present.section(section).map(write_xml) != changed.section(section).map(write_xml);
     if !["resources", "constraints", "rsc_defaults"].into_iter().any(differs) {
         return Ok(());
     }
-    let after = context.document.with_configuration(changed);
-    admission.check(present, &after, &context.engine_settings()).map_err(Rejection::NotAdmitted)
+    admission
+        .check(context.document.cib(), &context.document.after(draft), &context.engine_settings())
+        .map_err(Rejection::NotAdmitted)
 }
 
 /// Any node may become the coordinator, and one of 0.1.3 would stop all replicas at once.
-fn check_all_nodes_know(context: &Context, changed: &Cib) -> Result<(), Rejection> {
+fn check_all_nodes_know(context: &Context, present: &Cib, changed: &Cib) -> Result<(), Rejection> {
     let mut older =
         context.members.details().iter().filter(|(node, details)| !details.has_placer && context.members.online().has(node));
     let Some((node, _)) = older.next() else { return Ok(()) };
@@ -45,7 +46,6 @@ fn check_all_nodes_know(context: &Context, changed: &Cib) -> Result<(), Rejectio
         let sections = [section, "rsc_defaults"].into_iter().filter_map(|section| cib.section(section));
         sections.flat_map(ElementRef::descendants).filter(|pair| pair.attr("name") == Some(name)).count()
     };
-    let new =
-        SETTINGS.into_iter().find(|(name, section)| count(changed, name, section) > count(context.document.cib(), name, section));
+    let new = SETTINGS.into_iter().find(|(name, section)| count(changed, name, section) > count(present, name, section));
     new.map_or(Ok(()), |(setting, _)| Err(Rejection::UnknownToNode { setting: setting.to_owned(), node: node.clone() }))
 }

@@ -97,13 +97,15 @@ fn pair_names(cib: &Cib) -> impl Iterator<Item = &str> {
 }
 
 pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: &Draft) -> Result<(), Rejection> {
-    check_records_in_draft(context.document.cib(), &draft.cib)?;
+    let before = context.document.before(draft);
+    check_records_in_draft(before, &draft.cib)?;
     let checks = pending.terms.checks;
     if checks != Checks::Nothing {
-        check_new_names(context.document.cib(), &draft.cib)?;
+        check_new_names(before, &draft.cib)?;
     }
     let is_checked = match &pending.change {
         ConfigurationChange::Command(change) => may_write_anything(change),
+        ConfigurationChange::Patch { is_checked, .. } => !is_checked,
         ConfigurationChange::Agent(request) => matches!(request, AgentRequest::SetOption { .. }),
         ConfigurationChange::Move(..)
         | ConfigurationChange::AgentCommand(_)
@@ -113,6 +115,7 @@ pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: 
     if !is_checked || checks == Checks::Nothing {
         return Ok(());
     }
+    let draft = &context.document.whole(draft);
     let added = |[before, after]: [String; 2]| match checks {
         Checks::All => check_change(&before, &after, Some(context.document.cib()), context.now.epoch_s),
         _ => new_findings(&before, &after, context.now.epoch_s),

@@ -2,6 +2,7 @@
 //! succeeded.
 
 mod admission;
+mod drafting;
 pub(super) mod guard;
 mod held_changes;
 mod monitor_settings;
@@ -16,12 +17,12 @@ mod urgency;
 use std::collections::VecDeque;
 
 use pengine::Cib;
+use pengine::cib::Patch;
 use pengine_control::{AgentAnswer, AgentRequest, Change, CibChange, Happening, NodeChange, Refusal, Version};
 use serde::{Deserialize, Serialize};
 
 use super::acl::{check_draft, check_draft_of_remote, check_new_version, without_names};
 use super::attributes::newest_attribute;
-use super::calls::agents::configure_for_agent;
 use super::change::{self, Move};
 use super::context::Context;
 use super::document::Draft;
@@ -29,23 +30,19 @@ use super::executor::failed_starts::forget_failed_starts_of_changed;
 use super::executor::removed_order::note_stop_order;
 use super::fencing::FencerInput;
 use super::fencing::failures::{fences_differently, has_fence_devices_of};
-use super::fencing::self_reset::check_watchdogs;
 use super::journal::{record_request, record_state_before};
-use super::known_nodes::Reconciliation;
 use super::members::changes::{forget_removed_nodes, note_quorum_panic};
 use super::members::restarts::awaited_daemons;
-use super::obstacles;
-use super::option::align_renamed_options;
 use super::remotes::removal::check_removed_remotes;
-use super::storable::{check_configuration, keep_masked_secrets};
 use super::version_of;
 use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StartState, StateChange, Terms, Urgency};
 use crate::rejection::{Aftermath, Rejection, Risk, StuckRemoval};
+use drafting::whole_draft;
+pub(super) use drafting::{draft, smallest_draft};
 use guard::check_findings;
 use held_changes::HeldChanges;
-use monitor_settings::{monitor_settings, renew_monitors};
-use own_settings::{forget_damage, write_own_options, write_start_states};
-use removal::{check_removal_of_failed, check_stoppable, missing_primitives};
+use monitor_settings::{changed_monitors, renew_monitors};
+use removal::{check_stoppable, missing_primitives};
 use replaced_agents::{forget_replaced_agents, new_agents};
 
 /// A change that is not saved yet.
@@ -117,6 +114,8 @@ impl PendingChange {
 pub(super) enum ConfigurationChange {
     /// By an administrator.
     Command(Change),
+    /// By a program. The checks of the configuration may have seen it already.
+    Patch { patch: Patch, is_checked: bool },
     /// By an administrator, with the checks that apply to it.
     Move(Move, Checks),
     /// By an agent.
@@ -133,7 +132,7 @@ impl ConfigurationChange {
     /// A person learns that a change was refused, and can try again. For an agent or for the cluster itself, a refusal does
     /// more harm than a change that may not last: a database would keep an old promotion score.
     fn is_by_person(&self) -> bool {
-        matches!(self, Self::Command(_) | Self::Move(..))
+        matches!(self, Self::Command(_) | Self::Patch { .. } | Self::Move(..))
     }
 }
 
@@ -277,10 +276,7 @@ impl Configurator {
     /// a higher version, and replace the configuration of the others.
     fn configure_nodes(&mut self, context: &mut Context) {
         context.members.forget_start_states(&context.document);
-        if are_nodes_reconciled(context) {
-            return;
-        }
-        let draft = draft(context, &ConfigurationChange::ReconcileNodes);
+        let draft = smallest_draft(context, &ConfigurationChange::ReconcileNodes, &[]);
         if context.acts_as_with_quorum() && draft.is_ok_and(|draft| context.document.differs(&draft)) {
             self.change_configuration(
                 context,
@@ -311,10 +307,12 @@ impl Configurator {
                 if pending.terms.checks != guard::Checks::Nothing {
                     check_removed_remotes(context, &draft.cib, matches!(pending.stage, Stage::Requested))?;
                 }
-                admission::check_admission(context, &pending, &draft.cib)?;
-                check_stoppable(context, &pending, &draft.cib).map(|()| draft)
+                admission::check_admission(context, &pending, &draft)?;
+                check_stoppable(context, &pending, &draft).map(|()| draft)
             };
-            match draft_with(context, &pending.change, &pending.merged).and_then(check) {
+            // Permissions are judged on the whole configuration.
+            let make = if pending.by.limited.is_some() || pending.by.remote.is_some() { whole_draft } else { smallest_draft };
+            match make(context, &pending.change, &pending.merged).and_then(check) {
                 Ok(draft) if !self.needs_saving(context, &pending, &draft) => {
                     // If corrections have undone the whole change, a success would be a lie.
                     let result = if pending.change.is_by_person() && !draft.corrections.is_empty() {
@@ -330,7 +328,10 @@ impl Configurator {
                     let Some((pending, mut draft)) = self.first_step(context, pending, draft) else { continue };
                     let node = pending.by.node.as_ref().unwrap_or(&context.settings.node);
                     draft.sign(pending.by.author.as_ref(), node, context.now.epoch_s);
-                    context.emit(CoreOutput::Save { version: draft.version, xml: draft.configuration() });
+                    context.emit(match context.journal.is_kept() {
+                        true => CoreOutput::Save { version: draft.version, xml: context.document.whole(&draft).configuration() },
+                        false => CoreOutput::Drafted(draft.version),
+                    });
                     self.current = Some((pending, draft));
                 }
                 Err(_) if !pending.merged.is_empty() => {
@@ -361,16 +362,16 @@ impl Configurator {
             }
             result => result,
         };
-        let (of_monitors, agents) = (monitor_settings(context.document.cib()), new_agents(context.document.cib(), &draft.cib));
+        let before = context.document.before(&draft);
+        let (monitors, agents) = (changed_monitors(before, &draft.cib), new_agents(before, &draft.cib));
         let remotes = context.document.remotes().to_vec();
         if result.is_ok() {
-            note_stop_order(context, &draft.cib);
+            note_stop_order(context, &draft);
             if pending.change.is_by_person() {
-                forget_failed_starts_of_changed(context, &draft.cib);
+                forget_failed_starts_of_changed(context, &draft);
             }
             // Somebody may have repaired the fencing.
-            if context.situation.fencing_fails && !has_fence_devices_of(context, &context.document.with_configuration(&draft.cib))
-            {
+            if context.situation.fencing_fails && !has_fence_devices_of(context, &context.document.after(&draft)) {
                 context.tell(FencerInput::RetryAll);
             }
             record_state_before(context, &pending.by);
@@ -388,7 +389,7 @@ impl Configurator {
                 self.keep_requested_stops(context, &pending);
                 pending.reply(context, Ok(version));
                 forget_replaced_agents(context, &agents);
-                renew_monitors(context, &of_monitors);
+                renew_monitors(context, &monitors);
                 unfenced_devices::probe_instead_of_restarting(context);
                 forget_removed_nodes(context);
                 super::remotes::note_added(context, &remotes);
@@ -404,7 +405,7 @@ impl Configurator {
                 context.document.abandon(version);
                 self.abandon_removal(context, version, &reason);
                 context.emit(CoreOutput::Abandoned(version));
-                let reason = if missing_primitives(context, &draft.cib).is_empty() {
+                let reason = if missing_primitives(context, &draft).is_empty() {
                     reason
                 } else {
                     format!(
@@ -478,72 +479,6 @@ fn raises_version(context: &Context, pending: &PendingChange) -> bool {
     Cib::parse(xml.as_str()).is_ok_and(|cib| configuration(version_of(&cib)) > configuration(context.document.version()))
 }
 
-/// Tries the reconciliation on a copy without the services, because each change of the members asks for one, and most need none.
-fn are_nodes_reconciled(context: &Context) -> bool {
-    let (document, catalog) = (&context.document, context.document.catalog());
-    if catalog.makes_nodes {
-        return false;
-    }
-    let devices = Vec::from_iter(catalog.fence_devices.iter().filter_map(|id| catalog.top_of(id)));
-    let before = document.cib().without(|element| match element.parent().map(|parent| parent.name()) {
-        Some("resources") => element.name() != "template" && !devices.contains(&element.element_id()),
-        parent => matches!(parent, Some("constraints" | "node_state")),
-    });
-    let mut after = before.clone();
-    let outcome = context.members.known(context.settings.has_cluster).reconcile(&mut after, Reconciliation::Present);
-    forget_damage(&mut after);
-    write_own_options(context, &mut after);
-    write_start_states(context, &mut after);
-    outcome.is_ok() && before.has_configuration_of(&after, |_| false)
-}
-
-/// The document with a change in it.
-pub(super) fn draft(context: &Context, change: &ConfigurationChange) -> Result<Draft, Rejection> {
-    draft_with(context, change, &[])
-}
-
-/// The same with further changes of agents.
-fn draft_with(context: &Context, change: &ConfigurationChange, merged: &[PendingChange]) -> Result<Draft, Rejection> {
-    let present = context.document.version();
-    let mut reconciliation = Reconciliation::Change(context.document.cib());
-    let mut corrections = Vec::new();
-    let make = |cib: &mut Cib| {
-        match change {
-            ConfigurationChange::Command(change) | ConfigurationChange::AgentCommand(change) => {
-                let active = change::reads_places(change).then(|| context.active_resources());
-                change::configure(cib, change, &active.unwrap_or_default(), present)?;
-            }
-            ConfigurationChange::Move(wish, checks) => wish.make(cib, *checks == Checks::All, context.now.epoch_s)?,
-            ConfigurationChange::Agent(request) => configure_for_agent(context, cib, request)?,
-            ConfigurationChange::StartState { node, state } => state.write(context, cib, node)?,
-            ConfigurationChange::ReconcileNodes => reconciliation = Reconciliation::Present,
-        }
-        for part in merged {
-            if let ConfigurationChange::Agent(request) = &part.change {
-                configure_for_agent(context, cib, request)?;
-            }
-        }
-        keep_masked_secrets(context.document.cib(), cib)?;
-        check_configuration(context.document.cib(), cib, context.now.epoch_s)?;
-        align_renamed_options(context.document.cib(), cib);
-        corrections = context.members.known(context.settings.has_cluster).reconcile(cib, reconciliation)?;
-        check_watchdogs(context, cib)?;
-        obstacles::check_new(context, cib)?;
-        forget_damage(cib);
-        write_own_options(context, cib);
-        if matches!(change, ConfigurationChange::ReconcileNodes) {
-            write_start_states(context, cib);
-        }
-        Ok::<_, Rejection>(())
-    };
-    let draft = match change {
-        ConfigurationChange::Move(..) => context.document.draft(make)?,
-        _ => context.document.draft_without_histories(make)?,
-    };
-    check_removal_of_failed(context, &draft.cib)?;
-    Ok(Draft { corrections, ..draft })
-}
-
 /// Ends the transient standby or maintenance that a successful change ends.
 fn end_transient_switches(context: &mut Context, change: &ConfigurationChange) {
     let ConfigurationChange::Command(change) = change else { return };
@@ -571,6 +506,7 @@ pub(super) fn ended_transient_switches(context: &Context, change: &Change) -> Ve
 fn what_changed(change: &ConfigurationChange) -> String {
     match change {
         ConfigurationChange::Command(change) => change::describe(change),
+        ConfigurationChange::Patch { .. } => "a change of resources and constraints".to_owned(),
         ConfigurationChange::Move(wish, _) => change::describe(&wish.command()),
         ConfigurationChange::Agent(AgentRequest::SetOption { name, .. }) => format!("a change of the cluster option {name}"),
         ConfigurationChange::Agent(AgentRequest::SetUtilization { .. }) => "a change of a utilization attribute".to_owned(),

@@ -13,9 +13,9 @@ use crate::core::{RecurringKey, StateChange};
 
 /// These settings of a configuration: the primitive, the id of the operation or set, and the value. Defaults and templates have no
 /// primitive.
-pub(super) type MonitorSettings = BTreeSet<[Option<String>; 3]>;
+type MonitorSettings = BTreeSet<[Option<String>; 3]>;
 
-pub(super) fn monitor_settings(cib: &Cib) -> MonitorSettings {
+fn monitor_settings(cib: &Cib) -> MonitorSettings {
     let elements =
         ["resources", "op_defaults"].into_iter().filter_map(|name| cib.section(name)).flat_map(ElementRef::descendants);
     let setting = |pair: ElementRef<'_>| {
@@ -25,10 +25,14 @@ pub(super) fn monitor_settings(cib: &Cib) -> MonitorSettings {
     elements.filter(|pair| matches!(pair.attr("name"), Some(FAILURE_THRESHOLD | MONITOR_ON_EXIT))).map(setting).collect()
 }
 
-/// Cancels the monitors whose settings may differ from these. The next plan starts them again.
-pub(super) fn renew_monitors(context: &mut Context, before: &MonitorSettings) {
-    let now = monitor_settings(context.document.cib());
-    let changed: BTreeSet<Option<&str>> = now.symmetric_difference(before).map(|[primitive, ..]| primitive.as_deref()).collect();
+/// The primitives whose settings differ between two configurations. None stands for all.
+pub(super) fn changed_monitors(before: &Cib, after: &Cib) -> BTreeSet<Option<String>> {
+    (&monitor_settings(before) ^ &monitor_settings(after)).into_iter().map(|[primitive, ..]| primitive).collect()
+}
+
+/// Cancels the monitors of these primitives. The next plan starts them again.
+pub(super) fn renew_monitors(context: &mut Context, changed: &BTreeSet<Option<String>>) {
+    let changed = BTreeSet::from_iter(changed.iter().map(Option::as_deref));
     if changed.is_empty() {
         return;
     }

@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 use std::convert::Infallible;
 
 use pengine::cib::edit::pairs_named;
-use pengine::cib::{EditableCib, ElementRef};
+use pengine::cib::{EditableCib, ElementRef, Patch};
 use pengine::record::has_failed_stop;
 use pengine::report::document::PrimitiveStatus;
 use pengine::wanted::ConfigurationView;
@@ -26,9 +26,9 @@ use super::restoration::keep_undo;
 use super::{ConfigurationChange, Configurator, PendingChange, Stage};
 use crate::core::change::stop_primitives;
 use crate::core::context::Context;
-use crate::core::document::{Draft, base_name};
+use crate::core::document::{Draft, base_name, configuration_text};
 use crate::core::shared::RemovalUndo;
-use crate::core::{Answer, Author, Caller, Checks, DAEMON, OnStuckRemoval, Terms, Work};
+use crate::core::{Answer, Author, Caller, Checks, DAEMON, Nodes, OnStuckRemoval, Terms, Work};
 use crate::rejection::{Aftermath, Rejection, StuckRemoval, Trouble, Unstoppable, stops_before_removal};
 
 /// The ids of primitives.
@@ -45,6 +45,9 @@ pub(super) struct Removal {
     stopping: (String, Version),
     /// The configuration that was requested.
     wanted: String,
+    /// These three have only the part of the configuration that the change concerns.
+    #[serde(default)]
+    is_partial: bool,
     /// The change is made even if the primitives don't stop.
     insists: bool,
     /// When it is given up, in milliseconds.
@@ -98,10 +101,16 @@ impl Configurator {
         draft: Draft,
     ) -> Option<(PendingChange, Draft)> {
         let primitives =
-            if matches!(requested.stage, Stage::Requested) { running_and_removed(context, &draft.cib) } else { Ids::new() };
-        let Some(mut stopping) = draft_that_stops(context, &with_waiting(context, &primitives, &draft.cib)) else {
+            if matches!(requested.stage, Stage::Requested) { running_and_removed(context, &draft) } else { Ids::new() };
+        let stopped = with_waiting(context, &primitives, &draft);
+        if stopped.is_empty() {
             return Some((requested, draft));
-        };
+        }
+        // Another coordinator takes stops back with whole configurations.
+        let may_be_partial = draft.is_partial() && !matches!(requested.terms.on_stuck_removal, OnStuckRemoval::Restore { .. });
+        let part = may_be_partial.then(|| part_that_stops(context, &stopped, &draft)).flatten();
+        let draft = if part.is_some() { draft } else { context.document.whole(&draft).into_owned() };
+        let Ok(mut stopping) = part.map_or_else(|| context.document.draft_without_histories(|cib| stop(cib, &stopped)), Ok);
         debug_assert!(self.current.is_none(), "the stops are drafted from the newest configuration");
         let is_new = context.document.differs(&stopping);
         let (insists, until_ms) = match requested.terms.on_stuck_removal {
@@ -111,8 +120,9 @@ impl Configurator {
                 (false, timeout_ms.map(|span_ms| context.now.monotonic_ms.saturating_add(span_ms)))
             }
         };
-        let stop = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
-        let change = ConfigurationChange::Command(Change::Several { changes: primitives.iter().map(stop).collect(), base: None });
+        let command = |resource: &String| Change::Resource { resource: resource.clone(), change: ResourceChange::Stop };
+        let change =
+            ConfigurationChange::Command(Change::Several { changes: primitives.iter().map(command).collect(), base: None });
         let step = PendingChange::new(None, by_daemon_for(&requested.by), requested.terms.clone(), change);
         let version = if is_new { stopping.version } else { context.document.version() };
         let wanted = draft.configuration();
@@ -120,7 +130,8 @@ impl Configurator {
         let removal = Removal {
             requested,
             primitives,
-            original: context.document.configuration(),
+            original: configuration_text(context.document.before(&stopping)),
+            is_partial: stopping.is_partial(),
             stopping: (stopping.configuration(), version),
             wanted,
             insists,
@@ -165,11 +176,16 @@ impl Configurator {
                 self.give_up_removal(context, removal, failed, Trouble::StopFailed);
             } else if left.is_empty() || (progress.is_at_rest && removal.insists) {
                 debug_assert!(matches!(removal.requested.stage, Stage::Requested), "a removal stops its primitives once");
-                let Removal { mut requested, stopping: (stopping, version), wanted, .. } = removal;
+                let Removal { mut requested, stopping: (stopping, version), wanted, is_partial, .. } = removal;
                 requested.stage = Stage::AfterStops;
                 // Without another change in between, the result is the very configuration that was checked.
-                if version == (Version { num_updates: version.num_updates, ..context.document.version() }) {
+                let is_unchanged = version == (Version { num_updates: version.num_updates, ..context.document.version() });
+                if is_unchanged {
                     requested.terms.checks = Checks::Nothing;
+                }
+                if is_partial {
+                    self.replace_part(context, requested, [&stopping, &wanted], is_unchanged);
+                } else if is_unchanged {
                     self.replace_configuration(context, requested, wanted);
                 } else {
                     self.replace_stops(context, requested, &stopping, &wanted);
@@ -220,6 +236,26 @@ impl Configurator {
         }
     }
 
+    /// The same for two parts. `is_unchanged`: the first one is still in effect.
+    fn replace_part(&mut self, context: &mut Context, pending: PendingChange, [stopping, next]: [&str; 2], is_unchanged: bool) {
+        let patch = Cib::parse(stopping).and_then(|stopping| {
+            if is_unchanged {
+                return Ok(Patch::between(&stopping, &Cib::parse(next)?));
+            }
+            let (present, mut next) = (context.document.cib().with_pieces_of(&stopping), EditableCib::parse(next)?);
+            next.merge(&EditableCib::parse(&stopping.to_xml())?, &EditableCib::parse(&present.to_xml())?);
+            Ok(Patch::between(&present, &Cib::parse(next.to_xml())?))
+        });
+        match patch {
+            Ok(patch) => {
+                debug_assert!(patch.is_some(), "each piece of a part has an id");
+                let change = ConfigurationChange::Patch { patch: patch.unwrap_or_default(), is_checked: is_unchanged };
+                self.make_or_refuse(context, PendingChange { change, ..pending });
+            }
+            Err(error) => pending.reply(context, Err(error.into())),
+        }
+    }
+
     fn replace_configuration(&mut self, context: &mut Context, pending: PendingChange, xml: String) {
         let change = ConfigurationChange::Command(Change::Cib(CibChange::Replace { xml, base: None }));
         self.make_or_refuse(context, PendingChange { change, ..pending });
@@ -231,7 +267,7 @@ fn is_known_not_to_stop(context: &Context, primitives: &Ids, stopping: &Draft) -
     // A group or a clone may have been told to stop as a whole.
     let are_told_to_stop = || {
         let present = context.document.cib();
-        let part = context.document.part_with(&primitives.iter().map(String::as_str).collect(), present);
+        let part = context.document.part_with(&primitives.iter().map(String::as_str).collect(), present, Nodes::WhereActive);
         let view = ConfigurationView::of(part.as_ref().unwrap_or(present), &context.engine_settings());
         let is_told = |id: &String| view.primitives().get(id).is_some_and(|primitive| primitive.is_told_to_stop);
         primitives.iter().all(is_told) && instances(context, primitives).iter().all(|instance| instance.managed)
@@ -241,7 +277,7 @@ fn is_known_not_to_stop(context: &Context, primitives: &Ids, stopping: &Draft) -
 }
 
 /// Fails if a change removes what runs and is blocked or unmanaged, and its caller wants everything stopped in order.
-pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, changed: &Cib) -> Result<(), Rejection> {
+pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, changed: &Draft) -> Result<(), Rejection> {
     if !matches!(pending.stage, Stage::Requested) {
         return Ok(());
     }
@@ -258,7 +294,7 @@ pub(super) fn check_stoppable(context: &Context, pending: &PendingChange, change
 }
 
 /// Fails if a removal would stop what somebody has told the cluster to leave alone, and has not told it to stop since.
-fn check_unmanaged(context: &Context, changed: &Cib) -> Result<(), Rejection> {
+fn check_unmanaged(context: &Context, changed: &Draft) -> Result<(), Rejection> {
     let removed = running_and_removed(context, changed);
     if removed.is_empty() {
         return Ok(());
@@ -274,8 +310,8 @@ fn check_unmanaged(context: &Context, changed: &Cib) -> Result<(), Rejection> {
 }
 
 /// Fails if a change removes a blocked primitive, and so gets its node fenced: the primitive loses its `on-fail=block`.
-pub(super) fn check_removal_of_failed(context: &Context, changed: &Cib) -> Result<(), Rejection> {
-    let reshaped = reshaped(context.document.cib(), &shapes(changed));
+pub(super) fn check_removal_of_failed(context: &Context, changed: &Draft) -> Result<(), Rejection> {
+    let reshaped = reshaped(context.document.before(changed), &shapes(&changed.cib));
     if context.present_instances_of(&reshaped).iter().all(|instance| !instance.blocked) {
         return Ok(());
     }
@@ -285,7 +321,7 @@ pub(super) fn check_removal_of_failed(context: &Context, changed: &Cib) -> Resul
         return Ok(());
     }
     let (before, after) =
-        (unclean_nodes(context, context.document.cib()), unclean_nodes(context, &context.document.with_configuration(changed)));
+        (unclean_nodes(context, context.document.cib()), unclean_nodes(context, &context.document.after(changed)));
     let mut places = blocked.flat_map(|primitive| primitive.nodes.iter().map(|node| (base_name(&primitive.name), &node.name)));
     let Some((primitive, node)) = places.find(|(_, node)| after.contains(*node) && !before.contains(*node)) else {
         return Ok(());
@@ -306,16 +342,16 @@ fn failed_stops(context: &Context, primitives: &Ids) -> Ids {
 }
 
 /// The primitives that run, and that the cluster would stop because a changed document lacks them or their instances.
-pub(in crate::core) fn running_and_removed(context: &Context, changed: &Cib) -> Ids {
-    let after = shapes(changed);
-    let mut removed = reshaped(context.document.cib(), &after);
+pub(in crate::core) fn running_and_removed(context: &Context, changed: &Draft) -> Ids {
+    let after = shapes(&changed.cib);
+    let mut removed = reshaped(context.document.before(changed), &after);
     for unsupported in context.unsupported() {
         removed.remove(unsupported.resource.as_str());
     }
     if removed.is_empty() {
         return Ids::new();
     }
-    let active_after = context.instances_of(&removed, changed);
+    let active_after = context.instances_after(&removed, changed);
     let misfits =
         active_after.iter().filter(|instance| after.get(base_name(&instance.name)).is_some_and(|shape| !shape.fits(instance)));
     let misfits: BTreeSet<&str> = misfits.map(|instance| base_name(&instance.name)).collect();
@@ -332,7 +368,7 @@ pub(in crate::core) fn running_and_removed(context: &Context, changed: &Cib) -> 
 
 /// The running primitives of a removal, with those that are down. One that waits for room would otherwise start in theirs, and then
 /// be removed while it runs.
-fn with_waiting(context: &Context, running: &Ids, changed: &Cib) -> Ids {
+fn with_waiting(context: &Context, running: &Ids, changed: &Draft) -> Ids {
     if running.is_empty() {
         return Ids::new();
     }
@@ -343,13 +379,16 @@ fn with_waiting(context: &Context, running: &Ids, changed: &Cib) -> Ids {
     waiting.into_iter().map(str::to_owned).chain(running.iter().cloned()).collect()
 }
 
-/// The present document with some primitives told to stop. None if there are none.
-fn draft_that_stops(context: &Context, primitives: &Ids) -> Option<Draft> {
-    let stop = |cib: &mut Cib| {
-        stop_primitives(cib, primitives);
-        Ok::<(), Infallible>(())
-    };
-    (!primitives.is_empty()).then(|| context.document.draft_without_histories(stop).ok()).flatten()
+fn stop(cib: &mut Cib, primitives: &Ids) -> Result<(), Infallible> {
+    stop_primitives(cib, primitives);
+    Ok(())
+}
+
+/// The part that a draft was made from, with some primitives told to stop.
+fn part_that_stops(context: &Context, primitives: &Ids, draft: &Draft) -> Option<Draft> {
+    let sections = context.document.before(draft).root().children_named("configuration").flat_map(ElementRef::children);
+    let names = sections.filter(|section| section.name() != "nodes").flat_map(ElementRef::children).filter_map(ElementRef::id);
+    context.document.draft_of_part(names, |_, cib| stop(cib, primitives))
 }
 
 fn not_stopped(context: &Context, primitives: &Ids) -> Ids {
@@ -430,9 +469,9 @@ pub(in crate::core) fn configured_primitives(cib: &Cib) -> FxHashSet<&str> {
 }
 
 /// The primitives of the present configuration that another one lacks.
-pub(in crate::core) fn missing_primitives<'c>(context: &'c Context, changed: &Cib) -> BTreeSet<&'c str> {
-    let kept = configured_primitives(changed);
-    all_shapes(context.document.cib()).map(|(id, _)| id).filter(|id| !kept.contains(id)).collect()
+pub(in crate::core) fn missing_primitives<'c>(context: &'c Context, changed: &'c Draft) -> BTreeSet<&'c str> {
+    let kept = configured_primitives(&changed.cib);
+    all_shapes(context.document.before(changed)).map(|(id, _)| id).filter(|id| !kept.contains(id)).collect()
 }
 
 fn instances(context: &Context, primitives: &Ids) -> Vec<PrimitiveStatus> {

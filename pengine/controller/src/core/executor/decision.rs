@@ -126,12 +126,13 @@ impl Executor {
 
     /// The decision, and the document that it was made from if that has placeholders for unsupported resources.
     fn ask_engine(&mut self, context: &mut Context) -> (Decision, Option<Cib>) {
-        let (settings, unsupported) = (context.engine_settings(), context.unsupported());
+        context.refresh_settings(&mut self.settings);
+        let (settings, unsupported) = (&self.settings, context.unsupported());
         if unsupported.is_empty() {
-            return (context.document.decide(&mut self.decider, &settings, fence_reasons), None);
+            return (context.document.decide(&mut self.decider, settings, fence_reasons), None);
         }
         let changed = unsupported::with_placeholders(unsupported, context.document.cib().clone());
-        let decision = Decision::of(&decide(&changed, &settings, Policy::Careful), fence_reasons);
+        let decision = Decision::of(&decide(&changed, settings, Policy::Careful), fence_reasons);
         (decision, Some(changed))
     }
 

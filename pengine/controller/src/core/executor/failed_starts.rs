@@ -7,7 +7,7 @@ use pengine::{Cib, base_name};
 
 use crate::core::attributes::{set_transient_attribute, transient_attributes};
 use crate::core::context::Context;
-use crate::core::{CallResult, Operation};
+use crate::core::{CallResult, Draft, Operation};
 
 /// After so many seconds of running, a start has worked. A service with damaged data often starts, and dies a moment later.
 const PROVEN_S: i64 = 600;
@@ -59,9 +59,14 @@ pub(in crate::core) fn forget_failed_starts(context: &mut Context, node: Option<
 }
 
 /// Forgets the records of the primitives that a new configuration changes, because that may be their repair.
-pub(in crate::core) fn forget_failed_starts_of_changed(context: &mut Context, new: &Cib) {
+pub(in crate::core) fn forget_failed_starts_of_changed(context: &mut Context, draft: &Draft) {
+    let before = context.document.before(draft);
+    // The search for records reads the attributes of all nodes, and a new resource has none.
+    if pengine::cib::Patch::between(before, &draft.cib).is_some_and(|patch| patch.only_adds()) {
+        return;
+    }
     let mut changed = Vec::from_iter(records(context).into_iter().map(|(_, primitive)| primitive));
-    changed.retain(|primitive| definition(context.document.cib(), primitive) != definition(new, primitive));
+    changed.retain(|primitive| definition(context.document.before(draft), primitive) != definition(&draft.cib, primitive));
     if !changed.is_empty() {
         forget_failed_starts(context, None, |primitive| changed.iter().any(|known| known == primitive));
     }

@@ -69,7 +69,7 @@ pub fn independent_part(mut plan: Plan, cib: &Cib, busy: &BTreeSet<BusyResource<
     };
     let mut left_out = plan.with_dependents(is_dependent);
     left_out.extend(waiting_for_probes(&plan, cib, &left_out));
-    plan.without(|step| left_out.contains(&step.id))
+    plan.without_waiting(&left_out)
 }
 
 /// The numbers of the steps that have to wait for the probes among some steps (NODE-37).

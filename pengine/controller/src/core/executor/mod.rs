@@ -50,6 +50,9 @@ pub(super) struct Executor {
     /// It only saves time, so a restored core begins with an empty one.
     #[serde(skip)]
     decider: Decider,
+    /// The engine's settings for the last decision.
+    #[serde(skip)]
+    settings: pengine::Settings,
     /// The last decision has found all resources managed.
     #[serde(skip)]
     manages_all: bool,
@@ -124,6 +127,7 @@ impl Executor {
     pub fn new(context: &Context, transitions: u32) -> Self {
         Self {
             decider: Decider::default(),
+            settings: pengine::Settings::default(),
             manages_all: false,
             has_no_demotions: false,
             transitions: Transitions::new(transitions),

@@ -10,7 +10,7 @@ use pengine::careful::{AgentInput, Plan, PlanStep, StepWork};
 use pengine_control::Happening;
 
 use super::Executor;
-use super::overtaken_notifications::{is_behind_start, refresh_if_overtaken};
+use super::overtaken_notifications::{is_for_active, is_held_back, refresh_if_overtaken};
 use super::runner::TransitionRunner;
 use crate::core::context::Context;
 use crate::core::fencing::fencing_actions;
@@ -60,10 +60,15 @@ impl Executor {
         if context.members.online().members.is_empty() || context.members.leaves_services() {
             return;
         }
+        for runner in self.transitions.all().filter(|runner| !runner.plan().late_notifications.is_empty()) {
+            let is_late = |action: u32| runner.plan().late_notifications.iter().any(|late| late.id == action);
+            let transition = context.transition_key(runner.number());
+            while take_ready_steps(context, &transition, false, is_late) {}
+        }
         for transition in std::mem::take(&mut self.inherited) {
             // The next daemon of a node brings the results that the crashed one owed, and is notified in its place.
             let waits = expects_daemons(context) || expects_reconnections(context);
-            while take_ready_steps(context, &transition, waits) {}
+            while take_ready_steps(context, &transition, waits, |_| true) {}
             if !waits && running_actions(context, &transition).is_empty() && !has_late_notification(context, &transition) {
                 note_end(context, transition);
             } else {
@@ -102,12 +107,12 @@ fn running_actions(context: &Context, transition: &TransitionKey) -> BTreeSet<u3
     keys.filter(|key| key.transition == *transition).map(|key| key.action).collect()
 }
 
-/// Whether a notification of a transition waits only for a start that an earlier transition has begun.
+/// Whether a notification of a transition waits only for what an earlier transition has begun.
 fn has_late_notification(context: &Context, transition: &TransitionKey) -> bool {
     let Some(steps) = context.shared.notifications.steps(transition) else { return false };
     steps.values().any(|step| match step {
         OwedStep::Notification { inputs, operation } => {
-            inputs.iter().all(|input| !steps.contains_key(input)) && is_behind_start(context, transition, operation)
+            inputs.iter().all(|input| !steps.contains_key(input)) && is_held_back(context, transition, operation)
         }
         OwedStep::Pseudo { .. } | OwedStep::Action => false,
     })
@@ -115,12 +120,13 @@ fn has_late_notification(context: &Context, transition: &TransitionKey) -> bool 
 
 /// Takes the steps whose inputs have succeeded. Returns whether there were any. `waits`: absent nodes may still come, and remote
 /// nodes may lack their channels.
-fn take_ready_steps(context: &mut Context, transition: &TransitionKey, waits: bool) -> bool {
+fn take_ready_steps(context: &mut Context, transition: &TransitionKey, waits: bool, is_meant: impl Fn(u32) -> bool) -> bool {
     let Some(steps) = context.shared.notifications.steps(transition) else { return false };
     let running = running_actions(context, transition);
     let is_ready = |(action, step): &(&u32, &OwedStep)| match step {
+        _ if !is_meant(**action) => false,
         OwedStep::Notification { operation, .. } if waits && !context.members.online().has(&operation.node) => false,
-        OwedStep::Notification { operation, .. } if is_behind_start(context, transition, operation) => false,
+        OwedStep::Notification { operation, .. } if is_held_back(context, transition, operation) => false,
         OwedStep::Pseudo { inputs } | OwedStep::Notification { inputs, .. } => {
             !running.contains(action) && inputs.iter().all(|input| !steps.contains_key(input))
         }
@@ -143,7 +149,7 @@ fn take_ready_steps(context: &mut Context, transition: &TransitionKey, waits: bo
     has_steps
 }
 
-/// A node that was away meanwhile has lost its history, and isn't probed yet.
+/// A node that was away meanwhile has lost its history, and isn't probed yet. An instance whose start has failed has nothing to learn.
 fn may_be_notified(context: &Context, operation: &Operation) -> bool {
-    context.is_online(&operation.node) && context.document.history(&operation.node, &operation.resource).is_some()
+    context.is_online(&operation.node) && is_for_active(context, operation)
 }

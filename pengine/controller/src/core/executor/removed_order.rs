@@ -6,12 +6,12 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use pengine::Cib;
 use pengine::careful::{Plan, PlanStep, Precedence, StepWork};
 use pengine::cib::ElementRef;
 use pengine::record::Entry;
 
 use super::independence::BusyResource;
+use crate::core::Draft;
 use crate::core::configurator::removal::{configured_primitives, missing_primitives};
 use crate::core::context::Context;
 use crate::core::document::base_name;
@@ -21,7 +21,7 @@ use crate::core::{Document, SharedChange};
 const TIMEOUT_MS: u32 = 600_000;
 
 /// Notes the order of stops, if the next configuration lacks a primitive that runs.
-pub(in crate::core) fn note_stop_order(context: &mut Context, next: &Cib) {
+pub(in crate::core) fn note_stop_order(context: &mut Context, next: &Draft) {
     if context.present_instances_of(&missing_primitives(context, next)).is_empty() {
         return;
     }

@@ -38,7 +38,12 @@ impl Transitions {
 
     /// The numbers of those that are running.
     pub fn numbers(&self) -> Vec<u32> {
-        self.earlier.iter().chain(&self.current).map(TransitionRunner::number).collect()
+        self.all().map(TransitionRunner::number).collect()
+    }
+
+    /// Those that are running, the earliest first.
+    pub fn all(&self) -> impl Iterator<Item = &TransitionRunner> {
+        self.earlier.iter().chain(&self.current)
     }
 
     /// The newest transition, if it is running.

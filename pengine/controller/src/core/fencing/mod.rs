@@ -367,7 +367,7 @@ pub(super) fn fence_setup(context: &Context) -> FenceSetup {
     // The other resources count only for the priorities of the nodes.
     let needs_all = catalog.locates_fence_devices || document.named_option(&["priority-fencing-delay"]).is_some();
     let devices = catalog.fence_devices.iter().map(String::as_str).collect();
-    let part = if needs_all { None } else { document.part_with(&devices, document.cib()) };
+    let part = if needs_all { None } else { document.part_with(&devices, document.cib(), super::Nodes::All) };
     FenceSetup::read(part.as_ref().unwrap_or(document.cib()), &context.engine_settings())
 }
 

@@ -29,7 +29,7 @@ impl Fencer {
             FenceAction::On => UNFENCE,
             _ => "reboot",
         };
-        let target = match Editor::new(&mut context.document.without_histories()).node_name(&what.node) {
+        let target = match Editor::new(&mut context.document.scratch(None)).node_name(&what.node) {
             Ok(target) => target,
             Err(refusal) => return context.reply_to(Some(address), Answer::Refused(refusal.into())),
         };

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use crate::core::{Operation, base_name};
+use crate::core::Operation;
 
 /// Identifies a transition in the whole cluster.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -63,12 +63,14 @@ impl OwedNotifications {
         self.0.iter().find(|(key, _)| key == transition).map(|(_, steps)| steps)
     }
 
-    /// The notifications that are owed for a primitive, each with its transition. Earlier transitions come first.
-    pub(crate) fn of_primitive<'o>(&'o self, primitive: &'o str) -> impl Iterator<Item = (&'o TransitionKey, &'o Operation)> {
-        let all = self.0.iter().flat_map(|(key, steps)| steps.values().map(move |step| (key, step)));
-        all.filter_map(move |(key, step)| match step {
-            OwedStep::Notification { operation, .. } if base_name(&operation.resource) == primitive => Some((key, &**operation)),
-            _ => None,
+    /// The notifications of the transitions before this one that wait for no action any more.
+    pub(crate) fn due_before<'o>(&'o self, transition: &'o TransitionKey) -> impl Iterator<Item = &'o Operation> {
+        let earlier = self.0.iter().take_while(move |(key, _)| key != transition);
+        earlier.flat_map(|(_, steps)| {
+            steps.values().filter_map(|step| match step {
+                OwedStep::Notification { inputs, operation } if !wait_for_action(steps, inputs) => Some(&**operation),
+                _ => None,
+            })
         })
     }
 
@@ -100,4 +102,17 @@ impl OwedNotifications {
             self.0.push((transition.clone(), steps.clone()));
         }
     }
+}
+
+/// Whether some steps, or those that they wait for, include an action that has not succeeded.
+fn wait_for_action(steps: &BTreeMap<u32, OwedStep>, inputs: &[u32]) -> bool {
+    let (mut open, mut seen) = (inputs.to_vec(), BTreeSet::new());
+    while let Some(input) = open.pop() {
+        match steps.get(&input).filter(|_| seen.insert(input)) {
+            Some(OwedStep::Action) => return true,
+            Some(OwedStep::Pseudo { inputs } | OwedStep::Notification { inputs, .. }) => open.extend(inputs),
+            None => {}
+        }
+    }
+    false
 }

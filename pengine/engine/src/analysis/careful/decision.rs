@@ -12,7 +12,7 @@ use crate::schedule::{Planner, Schedule};
 pub type FenceReasons = fn(&Schedule<'_>) -> BTreeMap<String, String>;
 
 /// What a controller needs of a careful decision.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Decision {
     /// What to do.
     pub plan: Plan,

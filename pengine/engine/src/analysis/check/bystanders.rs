@@ -100,21 +100,24 @@ impl<'c> Definitions<'c> {
 
     /// Whether the checks relate a resource or constraint only to those that constraints connect it with.
     fn is_local(&self, piece: ElementRef<'_>) -> bool {
-        let is_plain = |part: ElementRef<'_>| {
-            let has_plain_agent =
-                || part.attr("class") != Some("stonith") && part.attr("type").is_some_and(|agent| !provides_storage(agent));
-            part.attr("id-ref").is_none() && !makes_node(part) && (part.name() != "primitive" || has_plain_agent())
-        };
         let is_configured = |name: &str| self.0.get(name).is_some_and(|element| is_resource(element.name()));
-        let is_of_known_kind = match piece.name() {
-            "primitive" | "group" => true,
-            // Clones are related to other resources by what their agents are for, and that is unknown for those of a program.
-            "clone" => piece.descendants().all(|part| part.name() != "primitive" || part.attr("provider") == Some(CALLER)),
-            "rsc_location" | "rsc_colocation" | "rsc_order" => {
-                piece.attr("rsc-pattern").is_none() && names_in(piece).all(is_configured)
-            }
-            _ => false,
-        };
-        is_of_known_kind && piece.id().is_some() && piece.descendants().all(is_plain)
+        is_checked_alone(piece) && names_in(piece).all(is_configured)
     }
+}
+
+/// Whether the checks relate a piece only to those that it names, or that name it.
+pub(crate) fn is_checked_alone(piece: ElementRef<'_>) -> bool {
+    let is_plain = |part: ElementRef<'_>| {
+        let has_plain_agent =
+            || part.attr("class") != Some("stonith") && part.attr("type").is_some_and(|agent| !provides_storage(agent));
+        part.attr("id-ref").is_none() && !makes_node(part) && (part.name() != "primitive" || has_plain_agent())
+    };
+    let is_of_known_kind = match piece.name() {
+        "primitive" | "group" => true,
+        // Clones are related to other resources by what their agents are for, and that is unknown for those of a program.
+        "clone" => piece.descendants().all(|part| part.name() != "primitive" || part.attr("provider") == Some(CALLER)),
+        "rsc_location" | "rsc_colocation" | "rsc_order" => piece.attr("rsc-pattern").is_none(),
+        _ => false,
+    };
+    is_of_known_kind && piece.id().is_some() && piece.descendants().all(is_plain)
 }

@@ -105,7 +105,7 @@ impl<'c> StatusSection<'c> {
         }
         if !std::mem::replace(&mut self.has_searched, true) {
             let mut named =
-                self.tree.get(self.status).children_named("node_state").filter(|state| state.attr("uname") == Some(name));
+                self.tree.get(self.status).states_named(name).into_iter().filter(|state| state.attr("uname") == Some(name));
             if let Some(only) = named.next().filter(|only| only.id().is_some() && named.next().is_none()) {
                 return Ok(only.element_id());
             }

@@ -4,6 +4,10 @@ mod catalog;
 mod error;
 mod open_element;
 mod parts;
+#[cfg(feature = "check")]
+mod patch;
+#[cfg(feature = "check")]
+mod piece_index;
 mod time_zone;
 
 use std::cmp::Ordering;
@@ -20,6 +24,10 @@ use crate::base::passes;
 use catalog::HistoryCatalog;
 pub use error::CibError;
 use open_element::line_and_column;
+#[cfg(feature = "check")]
+pub use patch::Patch;
+#[cfg(feature = "check")]
+pub use piece_index::{PieceIndex, Reach};
 pub use time_zone::TIME_ZONE;
 
 /// Far more than any real document has, so that a hostile one can't fill the memory.

@@ -36,6 +36,11 @@ impl Tree {
         comments.collect::<Vec<Span>>().iter().map(|text| self.read(text).to_owned()).collect()
     }
 
+    #[cfg(feature = "check")]
+    pub(in crate::cib) fn has_comments(&self) -> bool {
+        !self.comments.is_empty()
+    }
+
     /// Gives comments new texts. None keeps the old one.
     pub(crate) fn change_comments(&mut self, change: impl Fn(&str) -> Option<String>) {
         let mut comments = std::mem::take(&mut self.comments);

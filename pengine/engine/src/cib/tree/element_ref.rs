@@ -110,6 +110,11 @@ impl<'t> ElementRef<'t> {
         self.data().next_sibling.map(|id| self.tree.get(id))
     }
 
+    /// The element before it in the same parent.
+    pub(crate) fn previous_sibling(self) -> Option<ElementRef<'t>> {
+        self.data().previous_sibling.map(|id| self.tree.get(id))
+    }
+
     /// Returns this element and all elements below it in document order.
     pub fn descendants(self) -> impl Iterator<Item = ElementRef<'t>> {
         std::iter::successors(Some(self), move |at| at.next_below(self.id))

@@ -12,6 +12,7 @@ mod from_document;
 mod marks;
 mod names;
 mod ordinary;
+mod state_index;
 mod watch;
 
 use std::ops::Range;
@@ -24,6 +25,7 @@ pub(in crate::cib) use marks::Mark;
 use marks::Marks;
 use names::{NameId, Names};
 use rustc_hash::FxHashMap;
+use state_index::StateIndex;
 use watch::Journal;
 pub(crate) use watch::{Change, Watch};
 
@@ -81,6 +83,7 @@ pub struct Tree {
     marks: Marks,
     /// The indexes that searches have built, by parent. A copy of the tree builds its own.
     child_indexes: FxHashMap<ElementId, ChildIndex>,
+    state_index: StateIndex,
 }
 
 impl Clone for Tree {
@@ -109,6 +112,7 @@ impl Clone for Tree {
             journal,
             marks,
             child_indexes: _,
+            state_index: _,
         } = source;
         self.text.clone_from(text);
         self.names.clone_from(names);
@@ -121,6 +125,7 @@ impl Clone for Tree {
         self.journal.clone_from(journal);
         self.marks.clone_from(marks);
         self.child_indexes.clear();
+        self.state_index = StateIndex::default();
     }
 }
 

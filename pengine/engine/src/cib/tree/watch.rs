@@ -70,6 +70,7 @@ impl Tree {
     /// Records a change of an element or of its list of children.
     pub(super) fn mark_changed(&mut self, id: ElementId, change: Change) {
         self.unmark(id);
+        self.unindex_state(id);
         let Some(journal) = &mut self.journal else { return };
         if id.index() < journal.elements && journal.changes.last() != Some(&change) {
             journal.changes.push(change);

@@ -151,7 +151,7 @@ impl Baseline {
         let (other_loads, fencing_device_exists) = (self.turns.loads_between(&turns), self.nodes.fencing_device_exists);
         let other_users = self.capacities.as_ref().map(|capacities| capacities.around(&turns));
         Some(Excerpt {
-            cib: copy_with(cib, self.pieces.of_components(&components)),
+            cib: copy_with(cib, self.pieces.of_components(&components), |_| true),
             surroundings: Surroundings { components, turns, other_loads, other_users, fencing_device_exists },
         })
     }

@@ -44,25 +44,44 @@ impl Surroundings {
 }
 
 impl Cib {
-    /// A copy without constraints that has only these resources, with their histories and assignments. Of a group or clone, all parts must be named.
+    /// The names and ids of the nodes where some primitives are not known to be stopped, in lower case.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_only(&self, resources: &BTreeSet<&str>) -> Self {
-        let is_kept = |top: &ElementRef<'_>| top.name() == "template" || top.id().is_some_and(|id| resources.contains(id));
-        let definitions = self.resources().into_iter().flat_map(ElementRef::children).filter(is_kept);
-        let states = self.root().children_named("status").flat_map(ElementRef::children);
+    pub fn nodes_that_may_have(&self, primitives: &BTreeSet<&str>) -> BTreeSet<String> {
+        let mut names = Vec::new();
+        for history in self.histories_of(primitives).into_iter().filter(|&history| self.quiet_kind(history).is_none()) {
+            names.extend(history.ancestry().nth(3).into_iter().flat_map(|state| [state.id(), state.attr("uname")]));
+            names.extend(history.children().flat_map(|entry| [entry.attr("migrate_source"), entry.attr("migrate_target")]));
+        }
+        names.into_iter().flatten().map(str::to_ascii_lowercase).collect()
+    }
+
+    /// A copy without constraints that has only some resources and templates, with the histories and assignments of those resources. All
+    /// parts of a group or clone must be named. It has all nodes, or only those with some names or ids in lower case.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_only(&self, definitions: &[ElementId], resources: &BTreeSet<&str>, nodes: Option<&BTreeSet<String>>) -> Self {
+        let is_kept = |element: ElementRef<'_>| match (nodes, element.name()) {
+            (Some(nodes), "node" | "node_state") => {
+                let mut names = [element.id(), element.attr("uname")].into_iter().flatten();
+                names.any(|name| nodes.iter().any(|node| node.eq_ignore_ascii_case(name)))
+            }
+            _ => true,
+        };
+        let definitions = definitions.iter().map(|&top| self.element(top));
+        let states = self.root().children_named("status").flat_map(ElementRef::children).filter(|&state| is_kept(state));
         let sets = states.flat_map(|state| state.children_named("transient_attributes")).flat_map(ElementRef::children);
         let is_of_other = |pair: &ElementRef<'_>| {
             pair.attr("name").and_then(|name| name.strip_prefix(ASSIGNED)).is_some_and(|primitive| !resources.contains(primitive))
         };
         let attributes = sets.flat_map(ElementRef::children).filter(|pair| !is_of_other(pair));
         let pieces = definitions.chain(attributes).chain(self.histories_of(resources));
-        copy_with(self, pieces.map(ElementRef::element_id))
+        copy_with(self, pieces.map(ElementRef::element_id), is_kept)
     }
 }
 
-/// Copies a CIB, but of its pieces only these.
-pub(super) fn copy_with(cib: &Cib, pieces: impl Iterator<Item = ElementId>) -> Cib {
+/// Copies a CIB, but of its pieces only these, and of its other elements only those that are kept.
+pub(super) fn copy_with(cib: &Cib, pieces: impl Iterator<Item = ElementId>, is_kept: impl Fn(ElementRef<'_>) -> bool) -> Cib {
     let mut tree = Tree::default();
     let root = tree.copy_one(None, cib.root());
     let mut lists = FxHashMap::default();
@@ -71,7 +90,9 @@ pub(super) fn copy_with(cib: &Cib, pieces: impl Iterator<Item = ElementId>) -> C
         if is_list(original) {
             lists.insert(original.element_id(), copy);
         } else {
-            open.extend(original.children().map(|child| (child, tree.copy_one(Some(copy), child))));
+            open.extend(
+                original.children().filter(|&child| is_kept(child)).map(|child| (child, tree.copy_one(Some(copy), child))),
+            );
         }
     }
     for piece in pieces.map(|piece| cib.element(piece)) {

@@ -10,7 +10,7 @@ use crate::cib::{Score, is_true};
 use crate::model::{Cluster, NodeId, ResourceId};
 
 /// Amounts in the order of [`Fleet::capacities`].
-pub(super) type Amounts = Vec<i64>;
+pub(super) type Amounts = smallvec::SmallVec<i64, 3>;
 
 /// The nodes that can run resources, by name.
 pub(super) fn available_nodes(cluster: &Cluster) -> Vec<NodeId> {
@@ -206,7 +206,7 @@ impl Unit {
 
     /// What the parts need that are not left out.
     pub fn needs(&self, left_out: &[usize]) -> Amounts {
-        let mut needs = vec![0; self.parts[0].needs.len()];
+        let mut needs = Amounts::from_iter(self.parts[0].needs.iter().map(|_| 0));
         for part in self.present(left_out) {
             for (sum, need) in needs.iter_mut().zip(&part.needs) {
                 *sum += need;

@@ -62,6 +62,58 @@ impl Plan {
         }
         self.late_notifications.extend(late);
     }
+
+    /// Lets the instances that this plan adds hear of a slow start when it ends. They are not among those that its own transition tells.
+    pub(super) fn notify_newcomers(
+        &mut self,
+        left_out: &BTreeSet<u32>,
+        members: &BTreeSet<String>,
+        (primitive, node): (&str, &str),
+    ) {
+        let restarted = BTreeSet::from_iter(self.calls_of(Verb::Stop).filter_map(PlanStep::place));
+        let starts = self.calls_of(Verb::Start).filter(|step| members.contains(step.primitive()) && !left_out.contains(&step.id));
+        let new = BTreeSet::from_iter(starts.filter_map(PlanStep::place).filter(|place| !restarted.contains(place)));
+        let is_about_start = |call: &AgentInput| call.is_post_notification() && call.notified_operation() == Some("start");
+        let own = self.calls_of(Verb::Notify).filter(|step| step.call().is_some_and(is_about_start));
+        let own = Vec::from_iter(own.filter(|step| step.place().is_some_and(|place| new.contains(&place))).cloned());
+        for mut step in own {
+            let last =
+                self.steps.iter().chain(&self.late_notifications).flat_map(|step| step.inputs.iter().chain([&step.id])).max();
+            (step.inputs, step.id) = (vec![step.id], last.map_or(0, |last| last + 1));
+            if let StepWork::Call(call) = &mut step.work {
+                call.set_list("start", &[primitive], &[node]);
+            }
+            self.late_notifications.push(step);
+        }
+    }
+
+    /// The plan without some steps that have to wait for an agent. Their `post` notifications about what a fencing implies come late instead.
+    /// No later plan would have them, because the fencing ends the node's histories (NODE-30).
+    #[must_use]
+    pub fn without_waiting(self, left_out: &BTreeSet<u32>) -> Self {
+        let fencings = self.steps.iter().filter(|step| step.fencing().is_some_and(|order| !order.unfences()));
+        let fencings = fencings.filter(|step| !left_out.contains(&step.id)).filter_map(|step| Some((step.node()?, step.id)));
+        let fencings = BTreeMap::from_iter(fencings);
+        let (mut late, mut known) = (Vec::<PlanStep>::new(), BTreeSet::new());
+        for operation in ["demote", "stop"].into_iter().filter(|_| !fencings.is_empty()) {
+            for step in self.calls_of(Verb::Notify).filter(|step| left_out.contains(&step.id)) {
+                let call = step.call().filter(|call| call.is_post_notification() && call.notified_operation() == Some(operation));
+                let Some(nodes) = call.and_then(|call| call.parameter(&format!("CRM_meta_notify_{operation}_uname"))) else {
+                    continue;
+                };
+                let inputs: Option<Vec<u32>> = nodes.split_whitespace().map(|node| fencings.get(node).copied()).collect();
+                let Some(mut inputs) = inputs.filter(|inputs| !inputs.is_empty()) else { continue };
+                if step.node().is_some_and(|node| !fencings.contains_key(node)) && known.insert((step.place(), operation, nodes))
+                {
+                    inputs.extend(late.iter().rfind(|earlier| earlier.place() == step.place()).map(|earlier| earlier.id));
+                    late.push(PlanStep { inputs, ..step.clone() });
+                }
+            }
+        }
+        let mut rest = self.without(|step| left_out.contains(&step.id));
+        rest.late_notifications.extend(late);
+        rest
+    }
 }
 
 impl AgentInput {
@@ -82,7 +134,13 @@ impl AgentInput {
         let listed = instances.split_whitespace().zip(nodes.split_whitespace());
         let (instances, nodes): (Vec<&str>, Vec<&str>) =
             listed.filter(|&(instance, place)| (base_name(instance), place) != (primitive, node)).unzip();
-        let texts = [instances, nodes].map(|words| notification_list(&words));
+        let [instances, nodes] = [instances, nodes].map(|words| words.join(" "));
+        self.set_list(list, &Vec::from_iter(instances.split_whitespace()), &Vec::from_iter(nodes.split_whitespace()));
+    }
+
+    fn set_list(&mut self, list: &str, instances: &[&str], nodes: &[&str]) {
+        let names = ["resource", "uname"].map(|part| format!("CRM_meta_notify_{list}_{part}"));
+        let texts = [instances, nodes].map(notification_list);
         for (name, value) in &mut self.parameters {
             if let Some(index) = names.iter().position(|known| **known == **name) {
                 *value = texts[index].as_str().into();

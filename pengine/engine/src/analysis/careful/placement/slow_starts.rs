@@ -178,6 +178,7 @@ impl Plan {
         left_out = rest.with_dependents(|step| left_out.contains(&step.id) || premature.contains(&step.id));
         rest.correct_notifications(&left_out, &absent, node);
         rest.notify_later(unheard.into_iter().filter(|step| step.primitive() == primitive));
+        rest.notify_newcomers(&left_out, &start.members, (primitive, node));
         *self = rest.without(|step| left_out.contains(&step.id));
         true
     }

@@ -131,7 +131,7 @@ impl FleetPlanner {
                 found.insert(key.clone(), Placed { choices, primaries, is_at_rest });
             }
         }
-        let free = ledger.fleet.cluster.nodes.ids().map(|node| ledger.free(node).to_vec()).collect();
+        let free = ledger.fleet.cluster.nodes.ids().map(|node| ledger.free(node).iter().copied().collect()).collect();
         Placement { components: found, free, has_displaced: ledger.has_displaced }
     }
 }

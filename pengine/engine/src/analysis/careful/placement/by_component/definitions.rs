@@ -1,11 +1,12 @@
 //! The components of a configuration: the resources, constraints and tags that have to be planned together.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use smol_str::SmolStr;
 
+use super::excerpt::copy;
 use crate::cib::edit::is_resource;
 use crate::cib::{Cib, ConfiguredResource, ElementId, ElementRef, makes_node};
 use crate::plan::known_histories::has_rules;
@@ -30,6 +31,7 @@ pub(super) struct Definition {
     pub reads_all_nodes: bool,
     pub reads_time: bool,
     pub has_clone: bool,
+    has_fence_device: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -41,26 +43,40 @@ pub(super) struct Definitions {
     pub shared: Vec<ElementId>,
     /// The place in the document of each resource that is in no other one.
     positions: FxHashMap<SmolStr, usize>,
+    /// The same for each piece, with its component. There are gaps between the places, for the pieces that come later.
+    places: FxHashMap<ElementId, (usize, Key)>,
     pub has_fence_device: bool,
+    /// Only common names connect pieces, so that some components can be read again without the others.
+    is_plain: bool,
 }
+
+/// The gap between the places of two pieces.
+const GAP: usize = 1 << 8;
 
 impl Definitions {
     /// None if the configuration has something that ties all resources together.
     pub fn of(cib: &Cib) -> Option<Self> {
-        let resources = || cib.resources().into_iter().flat_map(ElementRef::descendants);
-        if has_rules(cib) || unfencing_in_use(cib) || resources().any(makes_node) {
+        Self::of_pieces(cib, cib, |index, piece| Some((piece, (index + 1) * GAP)))
+    }
+
+    /// Those of an excerpt. `original` gives the element and the place that each of its pieces has in the whole document.
+    fn of_pieces(cib: &Cib, excerpt: &Cib, original: impl Fn(usize, ElementId) -> Option<(ElementId, usize)>) -> Option<Self> {
+        let resources = || excerpt.resources().into_iter().flat_map(ElementRef::descendants);
+        if has_rules(excerpt) || unfencing_in_use(excerpt) || resources().any(makes_node) {
             return None;
         }
-        let Components { by_name, elements, time_readers, .. } = Components::of(cib)?;
-        let (mut found, mut shared, mut positions) =
-            (BTreeMap::<ComponentId, Definition>::new(), Vec::new(), FxHashMap::default());
-        for (position, &(id, component)) in elements.iter().enumerate() {
+        let Components { by_name, elements, time_readers, .. } = Components::of(excerpt)?;
+        let (mut found, mut shared) = (BTreeMap::<ComponentId, Definition>::new(), Vec::new());
+        let (mut positions, mut places) = (FxHashMap::default(), FxHashMap::default());
+        for (index, &(id, component)) in elements.iter().enumerate() {
+            let (id, position) = original(index, id)?;
             let piece = cib.element(id);
             match (component == ComponentId::COMMON, is_resource(piece.name())) {
                 (true, true) => return None,
                 (true, false) => shared.push(id),
                 (false, is_resource) => {
                     positions.extend(piece.id().filter(|_| is_resource).map(|name| (name.into(), position)));
+                    places.insert(id, (position, Key::default()));
                     found.entry(component).or_default().add(piece);
                 }
             }
@@ -76,11 +92,86 @@ impl Definitions {
             definition.reads_all_nodes |= has_patterns;
             let key = definition.names.first()?.clone();
             keys.extend(definition.names.iter().map(|name| (name.clone(), key.clone())));
+            for piece in &definition.pieces {
+                places.entry(*piece).and_modify(|(_, known)| *known = key.clone());
+            }
             components.insert(key, Arc::new(definition));
         }
-        let mut primitives = resources().filter(|element| element.name() == "primitive");
-        let has_fence_device = primitives.any(|primitive| ConfiguredResource::of(primitive).class() == Some("stonith"));
-        Some(Self { components, keys, by_name, shared, positions, has_fence_device })
+        let has_fence_device = components.values().any(|definition| definition.has_fence_device);
+        let mut elements = excerpt.root().children_named("configuration").flat_map(ElementRef::descendants);
+        // A file system is connected to the services whose parameters name its directory.
+        let is_plain = shared.is_empty()
+            && by_name.with_dots().next().is_none()
+            && elements.all(|element| element.attr("id-ref").is_none() && element.attr("type") != Some("Filesystem"));
+        Some(Self { components, keys, by_name, shared, positions, places, has_fence_device, is_plain })
+    }
+
+    /// Reads only the components again that have some new, edited or removed pieces, and returns their names. None if that isn't enough.
+    /// Nothing has changed then.
+    pub fn follow(&mut self, cib: &Cib, touched: &FxHashSet<ElementId>) -> Option<Vec<SmolStr>> {
+        self.is_plain.then_some(())?;
+        let new_places = self.places_of(cib, touched)?;
+        let mut old = BTreeSet::from_iter(touched.iter().filter_map(|piece| Some(self.places.get(piece)?.1.clone())));
+        let new = loop {
+            let kept = old.iter().flat_map(|key| self.get(key).pieces.clone()).filter(|piece| !touched.contains(piece));
+            let mut pieces = Vec::from_iter(kept.filter_map(|piece| Some((piece, self.places.get(&piece)?.0))));
+            pieces.extend(new_places.iter().map(|(&piece, &place)| (piece, place)));
+            // This is the order in which the excerpt has them.
+            let sections = Vec::from_iter(cib.root().children_named("configuration").flat_map(ElementRef::children));
+            let section_of = |piece: ElementId| {
+                sections
+                    .iter()
+                    .position(|section| cib.element(piece).parent().map(ElementRef::element_id) == Some(section.element_id()))
+            };
+            pieces.sort_by_cached_key(|&(piece, place)| (section_of(piece), place));
+            let excerpt = copy(cib, &[], &Vec::from_iter(pieces.iter().map(|&(piece, _)| piece)), &[]);
+            let new = Self::of_pieces(cib, &excerpt, |index, _| pieces.get(index).copied()).filter(|new| new.is_plain)?;
+            let count = old.len();
+            old.extend(new.keys.keys().filter_map(|name| self.keys.get(name)).cloned());
+            if old.len() == count {
+                break new;
+            }
+        };
+        if new.has_fence_device || old.iter().any(|key| self.get(key).has_fence_device) {
+            return None;
+        }
+        let mut names = Vec::from_iter(new.keys.keys().cloned());
+        for definition in old.iter().filter_map(|key| self.components.remove(key)) {
+            for piece in &definition.pieces {
+                self.places.remove(piece);
+            }
+            for name in &definition.names {
+                self.keys.remove(name);
+                self.positions.remove(name);
+                names.push(name.clone());
+            }
+        }
+        self.components.extend(new.components);
+        self.keys.extend(new.keys);
+        self.positions.extend(new.positions);
+        self.places.extend(new.places);
+        Some(names)
+    }
+
+    /// Places for those of some pieces that are still in the document, between those of their neighbours. None if a gap is full.
+    fn places_of(&self, cib: &Cib, touched: &FxHashSet<ElementId>) -> Option<FxHashMap<ElementId, usize>> {
+        let is_touched = |piece: &ElementRef<'_>| touched.contains(&piece.element_id());
+        let place = |piece: ElementRef<'_>| Some(self.places.get(&piece.element_id())?.0);
+        let mut found = FxHashMap::default();
+        for first in touched.iter().map(|&piece| cib.element(piece)).filter(|piece| piece.parent().is_some()) {
+            if first.previous_sibling().as_ref().is_some_and(is_touched) {
+                continue;
+            }
+            let run = Vec::from_iter(std::iter::successors(Some(first), |piece| piece.next_sibling().filter(is_touched)));
+            let start = first.previous_sibling().map_or(Some(0), place)?;
+            let step = match run.last()?.next_sibling() {
+                Some(next) => place(next)?.checked_sub(start)? / (run.len() + 1),
+                None => GAP,
+            };
+            (step > 0).then_some(())?;
+            found.extend(run.iter().zip(1..).map(|(piece, number)| (piece.element_id(), start + number * step)));
+        }
+        Some(found)
     }
 
     /// The names whose components differ in an earlier configuration. None if that may be any.
@@ -137,7 +228,10 @@ impl Definition {
         self.pieces.push(piece.element_id());
         for element in piece.descendants() {
             match element.name() {
-                "primitive" => self.primitives.extend(element.id().map(|id| (id.into(), element.element_id()))),
+                "primitive" => {
+                    self.primitives.extend(element.id().map(|id| (id.into(), element.element_id())));
+                    self.has_fence_device |= ConfiguredResource::of(element).class() == Some("stonith");
+                }
                 "clone" | "master" => self.has_clone = true,
                 "rsc_location" => self.named_nodes.extend(element.attr("node").map(SmolStr::new)),
                 "rule" => self.reads_all_nodes = true,

@@ -84,9 +84,58 @@ impl Hosts {
             }
         }
 
+        Some(Self::of(cluster, all, by_state, settings))
+    }
+
+    /// Reads only some nodes again: those with these states, and those whose definition or membership has changed. None if that isn't
+    /// enough.
+    pub fn following(&self, cib: &Cib, settings: &Settings, touched: &BTreeSet<ElementId>) -> Option<Self> {
+        let elements = Vec::from_iter(cib.section("nodes")?.children().map(ElementRef::element_id));
+        let mut states = cib.section("status")?.children_named("node_state").enumerate();
+        let has_same_states = states.all(|(position, state)| {
+            self.with_state(state.element_id()).is_some_and(|node| self.get(node).parts.position == position)
+        });
+        let has_all_states = self.by_state.keys().all(|&state| cib.element(state).parent().is_some());
+        (elements.len() == self.len() && has_same_states && has_all_states && self.cluster.recheck_by.is_none()).then_some(())?;
+
+        let mut given = vec![None; self.len()];
+        for membership in &settings.membership {
+            if let Some(node) = self.cluster.node_named(&membership.node) {
+                given[node.index()] = Some(membership);
+            }
+        }
+        let (mut nodes, mut parts, mut membership) = (Vec::new(), Vec::new(), Vec::new());
+        for (node, host) in self.cluster.nodes.ids().zip(&self.all) {
+            let (definition, given) = (elements[node.index()], given[node.index()]);
+            let is_touched = touched.contains(&definition) || host.parts.state.is_some_and(|state| touched.contains(&state));
+            if is_touched || host.parts.definition != Some(definition) || host.membership.as_ref() != given {
+                let of_state = host
+                    .parts
+                    .state
+                    .map_or(Some(NodeParts::default()), |state| state_parts(cib.element(state), host.parts.position))?;
+                nodes.push(node);
+                parts.push(NodeParts { definition: Some(definition), ..of_state });
+                membership.extend(given.cloned());
+            }
+        }
+        let excerpt = copy(cib, &Vec::from_iter(&parts), &[], &[]);
+        let few = Self::read(&excerpt, &Settings { now: settings.now, membership, ..Settings::default() })?;
+        (few.len() == nodes.len() && few.by_state.len() == parts.iter().flat_map(|parts| parts.state).count()).then_some(())?;
+        few.cluster.recheck_by.is_none().then_some(())?;
+
+        let (mut cluster, mut all) = (self.cluster.clone(), self.all.clone());
+        for ((node, parts), (inner, read)) in nodes.into_iter().zip(parts).zip(few.cluster.nodes.iter()) {
+            (read.name == cluster[node].name && read.id == cluster[node].id).then_some(())?;
+            cluster[node] = read.clone();
+            all[node.index()] = Host { parts, ..few.get(inner).clone() };
+        }
+        Some(Self::of(cluster, all, self.by_state.clone(), settings))
+    }
+
+    fn of(cluster: Cluster, all: Vec<Host>, by_state: FxHashMap<ElementId, NodeId>, settings: &Settings) -> Self {
         let those = |is_meant: &dyn Fn(NodeId) -> bool| Vec::from_iter(cluster.nodes.ids().filter(|&node| is_meant(node)));
         let capacities = BTreeSet::from_iter(cluster.nodes.iter().flat_map(|(_, node)| node.utilization.names()));
-        Some(Self {
+        Self {
             by_state,
             membership: settings.membership.clone(),
             available: available_nodes(&cluster),
@@ -97,7 +146,12 @@ impl Hosts {
             capacities: capacities.into_iter().map(str::to_owned).collect(),
             all,
             cluster,
-        })
+        }
+    }
+
+    /// All that it knows of the nodes, to compare two readings.
+    pub fn description(&self) -> String {
+        format!("{:?} {:?} {:?}", self.cluster.nodes, self.all, self.cluster.recheck_by)
     }
 
     pub fn get(&self, node: NodeId) -> &Host {

@@ -18,6 +18,8 @@ use crate::schedule::{RootContent, SECTIONS};
 #[derive(Debug, Clone)]
 pub(super) struct Index {
     watch: Watch,
+    /// How many elements the document had at that moment.
+    elements: usize,
     root: RootContent,
     pub definitions: Arc<Definitions>,
     pub hosts: Arc<Hosts>,
@@ -40,6 +42,7 @@ struct Outdated {
     /// Resources, constraints and tags that were added, edited or removed.
     pieces: Option<FxHashSet<ElementId>>,
     hosts: bool,
+    /// The states and definitions of the nodes that have changed.
     states: BTreeSet<ElementId>,
 }
 
@@ -53,7 +56,8 @@ impl Index {
         }
         let tickets = cib.section("status")?.child("tickets").map(ElementRef::element_id);
         let (root, watch) = (RootContent::of(cib), cib.tree_mut().watch());
-        Some((Self { watch, root, definitions: definitions.into(), hosts: hosts.into(), records, tickets }, names))
+        let elements = cib.tree_mut().len();
+        Some((Self { watch, elements, root, definitions: definitions.into(), hosts: hosts.into(), records, tickets }, names))
     }
 
     /// None if the changes since the last call may concern all components. The index is of no use then.
@@ -63,14 +67,28 @@ impl Index {
         for change in journal {
             self.follow_one(cib, change, &mut changes.names, &mut outdated)?;
         }
-        if let Some(edited) = outdated.pieces {
-            let new = Definitions::of(cib)?;
-            changes.names.extend(new.changed_since(&self.definitions, &edited)?);
-            self.definitions = new.into();
+        let added = (std::mem::replace(&mut self.elements, cib.tree_mut().len())..self.elements).map(ElementId::new);
+        if let Some(mut touched) = outdated.pieces {
+            // The journal doesn't name a piece that was put between others.
+            touched.extend(added.filter(|&id| cib.element(id).parent().is_some_and(|list| is_list_of_pieces(cib, list))));
+            match Arc::make_mut(&mut self.definitions).follow(cib, &touched) {
+                Some(names) => changes.names.extend(names),
+                None => {
+                    let new = Definitions::of(cib)?;
+                    changes.names.extend(new.changed_since(&self.definitions, &touched)?);
+                    self.definitions = new.into();
+                }
+            }
         }
         let is_due = self.hosts.cluster.recheck_by.is_some_and(|at| at <= settings.now);
         if outdated.hosts || is_due || self.hosts.membership != settings.membership {
-            let new = Hosts::read(cib, settings).filter(|new| new.continues(&self.hosts))?;
+            let followed = self.hosts.following(cib, settings, &outdated.states);
+            debug_assert!(
+                followed.as_ref().is_none_or(|new| {
+                    Hosts::read(cib, settings).is_some_and(|whole| whole.description() == new.description())
+                })
+            );
+            let new = followed.or_else(|| Hosts::read(cib, settings)).filter(|new| new.continues(&self.hosts))?;
             let old = std::mem::replace(&mut self.hosts, new.into());
             for node in self.hosts.cluster.nodes.ids() {
                 let state = self.hosts.get(node).parts.state;
@@ -111,7 +129,10 @@ impl Index {
             [_, _, section, ref below @ ..] if SECTIONS.contains(&section.name()) => {
                 outdated.pieces.get_or_insert_default().extend(below.first().map(|piece| piece.element_id()).or(removed));
             }
-            [_, _, section, ..] if section.name() == "nodes" => outdated.hosts = true,
+            [_, _, section, ref below @ ..] if section.name() == "nodes" => {
+                outdated.hosts = true;
+                outdated.states.extend(below.first().map(|node| node.element_id()));
+            }
             [_, _, section, ..] if !SETTINGS.contains(&section.name()) => {}
             _ => return None,
         }
@@ -126,4 +147,8 @@ impl Index {
             _ => None,
         }
     }
+}
+
+fn is_list_of_pieces(cib: &Cib, element: ElementRef<'_>) -> bool {
+    SECTIONS.contains(&element.name()) && cib.section(element.name()).map(ElementRef::element_id) == Some(element.element_id())
 }

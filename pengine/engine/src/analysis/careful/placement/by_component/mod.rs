@@ -51,6 +51,8 @@ pub(in crate::analysis::careful) struct FleetPlanner {
     index: Index,
     entries: FxHashMap<Key, Entry>,
     open: BTreeSet<Key>,
+    /// The open components that have not changed since they were modelled. Most of them wait for an agent.
+    unchanged: Unchanged,
     totals: Totals,
     /// The attributes that divide the nodes into domains, and the domains of all nodes for each.
     attributes: Vec<String>,
@@ -73,8 +75,8 @@ struct Settled {
     next_check: Option<i64>,
 }
 
-/// The decisions for open components if the placer chooses as it would for each of them alone, with these choices.
-type Guesses = FxHashMap<Key, (Vec<Choice>, Part)>;
+/// Each may have the decision that follows from some choices of the placer, if it is planned by itself.
+type Unchanged = FxHashMap<Key, Option<Arc<(Vec<Choice>, Part)>>>;
 
 impl FleetPlanner {
     /// Catches up with a document, or begins anew. None if its resources can't be planned apart.
@@ -87,9 +89,9 @@ impl FleetPlanner {
         }
         let (index, names) = Index::of(cib, settings)?;
         let open = index.definitions.keys().cloned().chain(names.iter().map(|name| index.definitions.key_of(name))).collect();
-        let (entries, mut totals, attributes, domains, checks) = <(_, Totals, _, _, _)>::default();
+        let (entries, mut totals, unchanged, attributes, domains, checks) = <(_, Totals, _, _, _, _)>::default();
         totals.make_room(&index.hosts);
-        Some(Self { index, entries, open, totals, attributes, domains, checks, now: settings.now })
+        Some(Self { index, entries, open, unchanged, totals, attributes, domains, checks, now: settings.now })
     }
 
     fn follow(&mut self, cib: &mut Cib, settings: &Settings) -> Option<()> {
@@ -105,9 +107,11 @@ impl FleetPlanner {
         if let Some(old) = changes.old_hosts {
             self.totals.make_room(&self.index.hosts);
             self.domains.clear();
+            self.unchanged.clear();
             concerned.extend(self.concerned_by_nodes(&old));
         }
         for key in concerned {
+            self.unchanged.remove(&key);
             self.open(key);
         }
         Some(())
@@ -158,8 +162,9 @@ impl FleetPlanner {
     /// None if this decision needs a plan for all resources.
     pub fn decide(&mut self, cib: &Cib, settings: &Settings, fence_reasons: FenceReasons) -> Option<Decision> {
         treats_components_apart(&self.index.hosts.cluster).then_some(())?;
-        let mut guesses = Guesses::default();
-        for key in self.open.clone() {
+        // Nothing is taken for unchanged after a decision that ends early.
+        let mut guesses = std::mem::take(&mut self.unchanged);
+        for key in Vec::from_iter(self.open.iter().filter(|key| !guesses.contains_key(*key)).cloned()) {
             self.remodel(cib, settings, &key, &mut guesses)?;
         }
         // Each excerpt was planned on these two assumptions.
@@ -184,6 +189,12 @@ impl FleetPlanner {
             }
         }
 
+        let reads_time = |key: &Key| self.index.definitions.get(key).reads_time;
+        let is_timeless = |part: &Part| part.decision.next_check.is_none();
+        let timeless = parts.iter().filter(|(_, part)| is_timeless(part)).flat_map(|(keys, _)| keys);
+        let lasting = timeless.filter(|key| self.open.contains(*key) && !reads_time(key));
+        self.unchanged = lasting.filter_map(|key| guesses.remove_entry(key)).collect();
+
         let with_steps = parts.iter().filter(|(_, part)| merge::has_steps(part)).flat_map(|(keys, _)| keys);
         let pieces = with_steps.flat_map(|key| self.index.definitions.get(key).pieces.clone());
         let scope = excerpt::copy(cib, &[], &Vec::from_iter(self.index.definitions.shared.iter().copied().chain(pieces)), &[]);
@@ -199,7 +210,7 @@ impl FleetPlanner {
     }
 
     /// Makes the model of an open component anew, or forgets a component that is gone.
-    fn remodel(&mut self, cib: &Cib, settings: &Settings, key: &Key, guesses: &mut Guesses) -> Option<()> {
+    fn remodel(&mut self, cib: &Cib, settings: &Settings, key: &Key, guesses: &mut Unchanged) -> Option<()> {
         if let Some(old) = self.entries.remove(key) {
             self.totals.count(&old.model, -1);
         }
@@ -222,7 +233,7 @@ impl FleetPlanner {
             let fleet = Fleet::of(&schedule.run);
             let model = Model::of(&schedule, &fleet, &excerpt, cast, &index.hosts, &mut self.attributes)?;
             let prepared = Prepared { excerpt: &excerpt, schedule: &schedule, fleet: &fleet, hosts: &index.hosts };
-            guesses.extend(guess(&prepared, &model).map(|guess| (key.clone(), guess)));
+            guesses.insert(key.clone(), guess(&prepared, &model).map(Arc::new));
             self.totals.count(&model, 1);
             self.entries.insert(key.clone(), Entry { model: model.into(), settled: None });
             return Some(());
@@ -235,7 +246,7 @@ impl FleetPlanner {
         cib: &Cib,
         settings: &Settings,
         placement: &Placement,
-        guesses: &mut Guesses,
+        guesses: &mut Unchanged,
     ) -> Option<Vec<(Vec<Key>, Part)>> {
         let mut components = Vec::new();
         for (key, placed) in &placement.components {
@@ -250,9 +261,18 @@ impl FleetPlanner {
             parts.push((group, self.plan_together(cib, settings, &members, Some(placement))?));
         }
         for (at, component) in components.iter().enumerate().filter(|(at, _)| !linked.contains(at)) {
-            let guessed =
-                guesses.remove(component.0).filter(|(choices, _)| *choices == component.2.choices).map(|(_, part)| part);
-            parts.push((vec![at], guessed.or_else(|| self.plan_together(cib, settings, &[*component], None))?));
+            let (key, _, placed) = *component;
+            let part = match guesses.get(key).and_then(Option::as_deref).filter(|(choices, _)| *choices == placed.choices) {
+                Some((_, part)) => part.clone(),
+                None => {
+                    let part = self.plan_together(cib, settings, &[*component], None)?;
+                    guesses
+                        .entry(key.clone())
+                        .and_modify(|known| *known = Some(Arc::new((placed.choices.clone(), part.clone()))));
+                    part
+                }
+            };
+            parts.push((vec![at], part));
         }
         parts.sort_by_key(|(group, part)| (Reverse(part.priority), group[0]));
         Some(

@@ -16,7 +16,7 @@ use crate::model::{NodeId, ResourceId, SchedulerState, is_usable};
 use crate::schedule::{Schedule, unsettled};
 
 /// The decision for some components.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Part {
     /// It is provisional only for reasons of its own.
     pub decision: Decision,

@@ -29,7 +29,7 @@ struct OfNode {
 impl Totals {
     pub fn make_room(&mut self, hosts: &Hosts) {
         self.users.resize(hosts.capacities.len(), 0);
-        self.nodes.resize(hosts.len(), OfNode { used: vec![0; hosts.capacities.len()], ..OfNode::default() });
+        self.nodes.resize(hosts.len(), OfNode { used: hosts.capacities.iter().map(|_| 0).collect(), ..OfNode::default() });
     }
 
     /// Counts a component, or with a factor of -1 no longer.

@@ -1,11 +1,13 @@
 //! The CIB and its versions. A change of the configuration takes effect when it is saved, a change of the state at once.
 
+mod parts;
+
 use std::collections::BTreeSet;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 pub use pengine::base_name;
 use pengine::careful::{Decider, Decision, FenceReasons};
-use pengine::cib::{ElementRef, Escaped, TimeZone, is_true, write_xml};
+use pengine::cib::{ElementRef, Escaped, PieceIndex, TimeZone, write_xml};
 use pengine::record::{
     ConfiguredRemote, StatusSection, TicketStates, configured_remotes, guest_of, is_instance, is_made_for, ticket_states,
 };
@@ -13,6 +15,7 @@ use pengine::{Cib, CibError, Settings, TextPart};
 use pengine_control::Version;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
+use self::parts::Part;
 use super::catalog::Catalog;
 use super::input_writer::InputWriter;
 use super::option::OptionValues;
@@ -48,7 +51,9 @@ pub struct Document {
     unsupported: OnceLock<Vec<Unsupported>>,
     remotes: OnceLock<Vec<ConfiguredRemote>>,
     allows_migration: OnceLock<bool>,
-    catalog: OnceLock<Catalog>,
+    catalog: OnceLock<Arc<Catalog>>,
+    /// It has none if each change has to be made on the whole configuration.
+    pieces: OnceLock<Option<Arc<PieceIndex>>>,
     pub(super) options: OptionValues,
 }
 
@@ -79,9 +84,12 @@ pub fn section<'c>(cib: &'c Cib, name: &str) -> Option<ElementRef<'c>> {
 /// A changed configuration that is not saved yet.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Draft {
-    /// The changed document.
+    /// The changed document, or the changed part.
     #[serde(with = "super::saving::cib")]
     pub cib: Cib,
+    /// None if the change was made on the whole configuration.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    part: Option<Part>,
     /// Its version.
     pub version: Version,
     /// Corrections that were made in it, as text.
@@ -111,6 +119,7 @@ impl Document {
             remotes: OnceLock::new(),
             allows_migration: OnceLock::new(),
             catalog: OnceLock::new(),
+            pieces: OnceLock::new(),
             options,
         }
     }
@@ -175,7 +184,7 @@ impl Document {
     }
 
     pub(super) fn catalog(&self) -> &Catalog {
-        self.catalog.get_or_init(|| Catalog::of(&self.cib))
+        self.catalog.get_or_init(|| Catalog::of(&self.cib).into())
     }
 
     /// The primitive, group, clone or bundle with this id.
@@ -195,10 +204,7 @@ impl Document {
     /// Whether any resource may migrate live, under any rule.
     #[must_use]
     pub fn allows_migration(&self) -> bool {
-        *self.allows_migration.get_or_init(|| {
-            let mut elements = self.cib.root().child("configuration").into_iter().flat_map(ElementRef::descendants);
-            elements.any(|pair| pair.attr("name") == Some("allow-migrate") && pair.attr("value").is_some_and(is_true))
-        })
+        *self.allows_migration.get_or_init(|| parts::mentions_migration(&self.cib))
     }
 
     /// Whether a primitive has a history, even if it isn't configured.
@@ -379,7 +385,7 @@ impl Document {
         let epoch = if admin_epoch > last.admin_epoch { version_of(&cib).epoch } else { last.epoch + 1 };
         let version = Version { admin_epoch, epoch, num_updates: 0 };
         set_version(&mut cib, version);
-        Ok(Draft { cib, version, corrections: Vec::new() })
+        Ok(Draft { cib, part: None, version, corrections: Vec::new() })
     }
 
     /// Gives up a draft. No later draft gets its version.
@@ -390,7 +396,7 @@ impl Document {
     /// Whether a draft changes the configuration. The version and the record of the last change don't count.
     #[must_use]
     pub fn differs(&self, draft: &Draft) -> bool {
-        !self.cib.has_configuration_of(&draft.cib, is_bookkeeping)
+        !self.before(draft).has_configuration_of(&draft.cib, is_bookkeeping)
     }
 
     /// The document with the configuration of a draft and the present state.
@@ -409,13 +415,7 @@ impl Document {
         self.combine(self.cib.clone(), other.without(is_status))
     }
 
-    /// The same with only some resources, and without constraints.
-    pub(super) fn part_with_configuration(&self, other: &Cib, resources: &BTreeSet<&str>) -> Cib {
-        let part = self.cib.with_only(resources);
-        if std::ptr::eq(other, &self.cib) { part } else { self.combine(part, other.with_only(resources)) }
-    }
-
-    fn combine(&self, mut state: Cib, mut configuration: Cib) -> Cib {
+    pub(super) fn combine(&self, mut state: Cib, mut configuration: Cib) -> Cib {
         self.lend_state_attributes(&mut configuration);
         state.take_configuration_of(&configuration);
         state
@@ -437,13 +437,17 @@ impl Document {
     ///
     /// The result can't be parsed, and nothing is changed. This doesn't happen with drafts that the daemon made.
     pub fn adopt(&mut self, draft: &Draft) -> Result<(), CibError> {
+        if let Some(part) = &draft.part {
+            self.adopt_part(&draft.cib, part);
+            return Ok(());
+        }
         // All nodes get the draft as text, and must come to the same document.
         let mut next = Cib::parse(draft.configuration())?;
         self.lend_state_attributes(&mut next);
         let copied = self.cib.take_configuration_of(&next);
         self.inputs.note_configuration();
         (self.unsupported, self.options) = (OnceLock::new(), OptionValues::read(&self.cib, self.options.epoch_s()));
-        (self.remotes, self.allows_migration, self.catalog) = Default::default();
+        (self.remotes, self.allows_migration, self.catalog, self.pieces) = Default::default();
         self.count_updates(copied + 1);
         Ok(())
     }
@@ -480,7 +484,7 @@ impl Draft {
     /// The text can't be parsed. This doesn't happen with texts that the daemon wrote.
     pub fn read(configuration: &str) -> Result<Self, CibError> {
         let cib = Cib::parse(configuration)?;
-        Ok(Self { version: version_of(&cib), cib, corrections: Vec::new() })
+        Ok(Self { version: version_of(&cib), cib, part: None, corrections: Vec::new() })
     }
 
     /// Records in the document who made the change, at which node, and when. Without an author it was the daemon itself.
@@ -504,7 +508,7 @@ impl Draft {
         client == Some(DAEMON) && user.is_none()
     }
 
-    /// The draft as it is saved on disk: without its status section.
+    /// Its document or its part as text, without the status section.
     #[must_use]
     pub fn configuration(&self) -> String {
         configuration_text(&self.cib)
