@@ -142,7 +142,7 @@ impl Readiness {
         let fewer = report.reduced.into_iter().map(|reduced| (reduced.service, Fate::Fewer));
         let mut fates: Vec<(String, Fate)> = lost.chain(demoted).chain(moved).chain(fewer).collect();
         if report.end != End::Settled {
-            fates.extend(report.survives.into_iter().map(|service| (service, Fate::Unknown)));
+            fates.extend(report.survives.iter().map(|service| (service.clone(), Fate::Unknown)));
         }
         for (service, fate) in fates {
             self.fates.entry(service).or_default().push((node.to_owned(), fate));

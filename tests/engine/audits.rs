@@ -134,7 +134,7 @@ fn a_pending_start_is_no_endless_repetition() {
     let failure = audit.carry_out(&Scenario::NodeFailure { node: "n1".to_owned() });
     let report = audit.report(vec![failure]);
     assert_eq!(report.start, End::Settled);
-    assert!(report.scenarios[0].survives.contains(&"web".to_owned()), "{report:?}");
+    assert!(report.scenarios[0].survives.contains("web"), "{report:?}");
 }
 
 #[test]

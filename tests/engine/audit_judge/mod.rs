@@ -29,7 +29,8 @@ fn is_service(name: &str) -> bool {
 
 fn told_by_audit(report: &ScenarioReport) -> Row {
     let moved = |at: &Move| (at.service.clone(), format!("moves from {:?} to {:?}", at.from, at.to));
-    let plain = [("survives", &report.survives), ("lost", &report.lost), ("no primary", &report.demoted)];
+    let survives = Vec::from_iter(report.survives.iter().cloned());
+    let plain = [("survives", &survives), ("lost", &report.lost), ("no primary", &report.demoted)];
     let plain =
         plain.into_iter().flat_map(|(fate, services)| services.iter().map(move |service| (service.clone(), fate.to_owned())));
     let reduced = report.reduced.iter().map(|at| (at.service.clone(), format!("on {} nodes", at.to)));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use pengine::audit::Admission;
+use pengine::audit::{Admission, Shortage};
 use pengine::careful::{CORDON, REBALANCE, Rebalance};
 use pengine::cib::{ElementRef, Patch};
 use pengine::config::{Config, ConfigBuilder, busy_node_text};
@@ -323,6 +323,18 @@ impl State {
         if !change.has_steps() {
             return self.ask(self.ask_for(change)?);
         }
+        if let Kind::IfAdmitted(inner, admission) = &change.0
+            && matches!(inner.0, Kind::Update(_) | Kind::Add(_))
+            && let Ask::Patch(patch) = self.ask_for((**inner).clone())?
+            && self.core.proves_admission(&patch, admission)
+        {
+            debug_assert_eq!(
+                pengine::uncounted(|| self.simulate_admission(&patch, admission)),
+                Ok(()),
+                "the simulations refuse what the model admits"
+            );
+            return self.ask(Ask::Patch(patch));
+        }
         let mut changed = self.clone();
         match change.0 {
             Kind::Steps(steps) => steps.into_iter().try_for_each(|step| changed.apply(step))?,
@@ -340,6 +352,13 @@ impl State {
         }
         *self = changed;
         Ok(())
+    }
+
+    fn simulate_admission(&self, patch: &Patch, admission: &Admission) -> Result<(), Shortage> {
+        let before = self.core.document().cib();
+        let mut after = before.clone();
+        patch.apply(&mut after);
+        admission.check(before, &after, &self.core.engine_settings())
     }
 
     /// A change in the words of the core.

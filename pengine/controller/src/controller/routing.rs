@@ -169,6 +169,7 @@ impl State {
                 let place = traffic.outputs.len();
                 for node in &self.workers_for(&change) {
                     let Some(worker) = self.workers.get_mut(node) else { continue };
+                    worker.set_time(now);
                     traffic.take(now, node, worker, |worker| worker.handle_state_change(&change));
                     if change.forgets_history_on(node) {
                         traffic.take(now, node, worker, |worker| look_for_unconfigured(&self.core, now, worker));

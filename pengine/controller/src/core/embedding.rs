@@ -4,7 +4,8 @@
 use std::collections::BTreeSet;
 
 use pengine::Cib;
-use pengine::cib::{ElementRef, is_true};
+use pengine::audit::Admission;
+use pengine::cib::{ElementRef, Patch, is_true};
 use pengine::config::Config;
 use pengine::record::{PROBE_BY_INVENTORY, inventory};
 
@@ -72,6 +73,11 @@ impl Core {
     /// What the last decision has found out.
     pub(crate) fn planner(&self) -> &pengine::Planner {
         self.executor.planner()
+    }
+
+    /// Whether the placer's model proves that a patch is admitted.
+    pub(crate) fn proves_admission(&mut self, patch: &Patch, admission: &Admission) -> bool {
+        self.executor.proves_admission(&mut self.context, patch, admission)
     }
 
     /// The nodes of the configuration.

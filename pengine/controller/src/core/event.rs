@@ -98,6 +98,8 @@ impl Membership {
     /// Whether a node with this name is online.
     #[must_use]
     pub fn has(&self, node: &str) -> bool {
-        self.members.iter().any(|member| member.name == node)
+        // An embedded controller has them sorted, and may have hundreds.
+        self.members.binary_search_by(|member| member.name.as_str().cmp(node)).is_ok()
+            || self.members.iter().any(|member| member.name == node)
     }
 }

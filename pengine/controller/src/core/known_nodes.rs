@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef};
 
+use rustc_hash::FxHashMap;
 use serde::{Deserialize, Serialize};
 
 use super::Membership;
@@ -28,6 +29,9 @@ pub struct NodeList {
 #[derive(Debug)]
 pub(super) struct KnownNodes<'a> {
     nodes: Vec<KnownNode<'a>>,
+    /// The index of the first node with each name in lower case, and with each id.
+    by_name: FxHashMap<String, usize>,
+    by_id: FxHashMap<&'a str, usize>,
     kind: Kind,
 }
 
@@ -80,15 +84,18 @@ impl<'a> KnownNodes<'a> {
             false => Kind::All,
         };
         let there = there().map(|member| KnownNode { id: &member.id, name: Some(&member.name), is_online: true });
-        Self { nodes: there.chain(listed).collect(), kind }
+        let nodes = Vec::from_iter(there.chain(listed));
+        let numbered = || nodes.iter().enumerate().rev();
+        let by_name = numbered().filter_map(|(index, node)| Some((node.name?.to_ascii_lowercase(), index))).collect();
+        Self { by_name, by_id: numbered().map(|(index, node)| (node.id, index)).collect(), nodes, kind }
     }
 
     fn of_name(&self, name: &str) -> Option<&KnownNode<'a>> {
-        self.nodes.iter().find(|node| node.name.is_some_and(|known| known.eq_ignore_ascii_case(name)))
+        self.nodes.get(*self.by_name.get(&name.to_ascii_lowercase())?)
     }
 
     fn of_id(&self, id: &str) -> Option<&KnownNode<'a>> {
-        self.nodes.iter().find(|node| node.id == id)
+        self.nodes.get(*self.by_id.get(id)?)
     }
 
     /// The names of configured nodes that can't be part of the cluster.
@@ -122,9 +129,9 @@ impl<'a> KnownNodes<'a> {
             Reconciliation::Change(before) => entries(before),
         };
         let present = entries(cib);
-        let mut editor = Editor::new(cib);
+        let (mut editor, ids) = (Editor::new(cib), BTreeSet::from_iter(present.iter().map(|entry| entry.id.as_str())));
         // The cluster fences only nodes that are configured, so none may be missing (NODE-2, NODE-4).
-        for node in self.nodes.iter().filter(|node| present.iter().all(|entry| entry.id != node.id)) {
+        for node in self.nodes.iter().filter(|node| !ids.contains(node.id)) {
             let earlier = before.iter().find(|entry| entry.id == node.id).map(|entry| entry.name.as_str());
             let Some(name) = earlier.filter(|_| !node.is_online).or(node.name) else { continue };
             if editor.node(name).is_err() {

@@ -25,6 +25,10 @@ pub struct Limits {
 /// So many actions of systemd units count as one under estimated limits. They mostly wait.
 const UNITS_PER_ACTION: usize = 4;
 
+/// Beyond so many probes and first monitors in the cluster, a node gets more of them only if it has fewer than the second number. Each open
+/// one takes some kilobytes, and a large fleet may need millions.
+const MOST_ROUTINE: (usize, usize) = (4096, 64);
+
 /// The nodes that an action keeps busy.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Demand {
@@ -130,12 +134,21 @@ impl Load {
         self.fits_in(demand, Urgency::Routine, limits, true)
     }
 
+    fn has_enough_routine(&self, node: &str) -> bool {
+        let on_node = |counts: &Counts| counts.nodes.get(node).map_or(0, |load| load.actions);
+        self.all.total.saturating_sub(self.urgent.total) >= MOST_ROUTINE.0
+            && on_node(&self.all).saturating_sub(on_node(&self.urgent)) >= MOST_ROUTINE.1
+    }
+
     fn fits_in(&self, demand: &Demand, urgency: Urgency, limits: &Limits, takes_last_place: bool) -> bool {
         let is_routine = urgency == Urgency::Routine;
         let configured = |limit: usize| if !takes_last_place && limit > 1 { limit - 1 } else { limit };
         let counts = if limits.are_estimates && !is_routine { &self.urgent } else { &self.all };
         for node in demand.nodes() {
             let load = counts.nodes.get(node).copied().unwrap_or_default();
+            if is_routine && self.has_enough_routine(node) {
+                return false;
+            }
             let limit = limits.of_nodes.get(node).copied().unwrap_or(limits.node);
             let has_place = if limits.are_estimates {
                 fits(load.actions.saturating_sub(load.units - load.units / UNITS_PER_ACTION), limit)

@@ -234,10 +234,17 @@ impl Host {
         self.on_all(is_meant, |worker| worker.handle_state_change(change))
     }
 
+    /// Sets the time for a change of the state. A worker that is not due gets no ticks.
+    pub(crate) fn set_time(&mut self, now: Now) {
+        for worker in self.workers_mut() {
+            worker.now = now;
+        }
+    }
+
     pub(crate) fn concerned_by(change: &StateChange) -> Concerned<'_> {
         match change {
             StateChange::RecurringCancelled { node, .. } | StateChange::HistoriesRemoved { node, .. } => Concerned::One(node),
-            StateChange::Forgotten { .. } | StateChange::FailuresForgotten { .. } => Concerned::All,
+            StateChange::Forgotten { .. } | StateChange::FailuresForgotten { .. } | StateChange::Fenced { .. } => Concerned::All,
             _ => Concerned::None,
         }
     }

@@ -4,5 +4,6 @@ mod inventories;
 mod judge;
 mod life;
 mod replicas;
+mod replication;
 mod room;
 mod slow_starts;

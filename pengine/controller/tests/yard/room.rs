@@ -207,3 +207,24 @@ fn a_refusal_names_no_command_line() {
     let refusal = sim.apply(Change::create(Config::builder().resource(job("big", 8)))).unwrap_err().to_string();
     assert!(refusal.starts_with("nothing was changed") && refusal.contains("big") && !refusal.contains("--"), "{refusal}");
 }
+
+/// NODE-95: with many hosts, the placer's model is enough to admit a change. Debug builds compare that with the simulations.
+#[test]
+fn a_roomy_fleet_admits_changes_without_simulations() {
+    let names = Vec::from_iter((0..12).map(|at| format!("h{at}")));
+    let services = (0..12).map(|at| job(&format!("web{at}"), 2).instances(2));
+    let mut sim = Sim::new(hosts(&Vec::from_iter(names.iter().map(String::as_str)), 8).inventories().resources(services));
+    let create = |name: &str, need| Change::create(Config::builder().resource(job(name, need))).if_it_survives(Loss::Host);
+    for change in [create("small", 2), Change::scale("web0", 3).if_it_survives(Loss::Host), Change::scale("web1", 3).if_it_fits()]
+    {
+        pengine::Passes::take();
+        sim.apply(change).unwrap();
+        assert!(pengine::Passes::take().read_histories < 100);
+        sim.settled();
+    }
+    let pinned = Config::builder().resource(job("pinned", 1));
+    let pinned = names[1..].iter().fold(pinned, |config, host| config.prefer("pinned", host, pengine::config::Score::NEVER));
+    for change in [create("large", 8), Change::create(pinned).if_it_survives(Loss::Host)] {
+        assert!(matches!(sim.apply(change), Err(Error::NotAdmitted(_))));
+    }
+}

@@ -102,6 +102,11 @@ impl<T> Arena<T> {
         self.items.len()
     }
 
+    /// Drops all values but the first ones.
+    pub fn truncate(&mut self, length: usize) {
+        self.items.truncate(length);
+    }
+
     /// Returns an element, unless the id is from a larger arena.
     pub fn get(&self, id: Id<T>) -> Option<&T> {
         self.items.get(id.index())

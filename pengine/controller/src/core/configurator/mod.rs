@@ -390,8 +390,11 @@ impl Configurator {
                 pending.reply(context, Ok(version));
                 forget_replaced_agents(context, &agents);
                 renew_monitors(context, &monitors);
-                unfenced_devices::probe_instead_of_restarting(context);
-                forget_removed_nodes(context);
+                // These two read the state of all nodes, and a patch changes no fence device and no node.
+                if !matches!(pending.change, ConfigurationChange::Patch { .. }) {
+                    unfenced_devices::probe_instead_of_restarting(context);
+                    forget_removed_nodes(context);
+                }
                 super::remotes::note_added(context, &remotes);
                 context.members.forget_start_states(&context.document);
                 note_quorum_panic(context);

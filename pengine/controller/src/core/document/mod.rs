@@ -5,9 +5,10 @@ mod parts;
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
+use pengine::audit::Admission;
 pub use pengine::base_name;
 use pengine::careful::{Decider, Decision, FenceReasons};
-use pengine::cib::{ElementRef, Escaped, PieceIndex, TimeZone, write_xml};
+use pengine::cib::{ElementRef, Escaped, Patch, PieceIndex, TimeZone, write_xml};
 use pengine::record::{
     ConfiguredRemote, StatusSection, TicketStates, configured_remotes, guest_of, is_instance, is_made_for, ticket_states,
 };
@@ -278,6 +279,17 @@ impl Document {
     /// Decides for the present document.
     pub(super) fn decide(&mut self, decider: &mut Decider, settings: &Settings, fence_reasons: FenceReasons) -> Decision {
         decider.decide(&mut self.cib, settings, fence_reasons)
+    }
+
+    /// Whether the placer's model proves that a patch is admitted.
+    pub(super) fn proves_admission(
+        &mut self,
+        decider: &mut Decider,
+        settings: &Settings,
+        patch: &Patch,
+        admission: &Admission,
+    ) -> bool {
+        decider.proves_admission(&mut self.cib, settings, patch, admission)
     }
 
     /// The document as the input of a decision at this time, in seconds since the epoch.

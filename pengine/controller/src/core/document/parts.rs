@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
+use pengine::check::is_checked_alone;
 use pengine::cib::{ElementRef, Patch, PieceIndex, Reach, is_true};
 use pengine::config::ConfigBuilder;
 use pengine::{Cib, uncounted};
@@ -29,7 +30,7 @@ impl Draft {
 
 impl Document {
     fn pieces(&self) -> Option<&PieceIndex> {
-        self.pieces.get_or_init(|| PieceIndex::of(&self.cib).map(Arc::new)).as_deref()
+        self.pieces.get_or_init(|| PieceIndex::of(&self.cib, is_checked_alone).map(Arc::new)).as_deref()
     }
 
     /// An update as a patch. None if it has to be made on the whole configuration, which also gives an error its right words.

@@ -60,9 +60,8 @@ pub(in crate::core) fn forget_failed_starts(context: &mut Context, node: Option<
 
 /// Forgets the records of the primitives that a new configuration changes, because that may be their repair.
 pub(in crate::core) fn forget_failed_starts_of_changed(context: &mut Context, draft: &Draft) {
-    let before = context.document.before(draft);
-    // The search for records reads the attributes of all nodes, and a new resource has none.
-    if pengine::cib::Patch::between(before, &draft.cib).is_some_and(|patch| patch.only_adds()) {
+    // The search for records reads the attributes of all nodes, and they have no effect without that option.
+    if !makes_room(context) {
         return;
     }
     let mut changed = Vec::from_iter(records(context).into_iter().map(|(_, primitive)| primitive));

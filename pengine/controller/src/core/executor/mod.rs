@@ -25,7 +25,9 @@ mod unfencing_cycles;
 use std::collections::BTreeSet;
 
 use pengine::Planner;
+use pengine::audit::Admission;
 use pengine::careful::{Decider, PlanStep};
+use pengine::cib::Patch;
 use pengine_control::{Happening, TransitionState, TransitionStatus, Version};
 use serde::{Deserialize, Serialize};
 
@@ -173,6 +175,12 @@ impl Executor {
 
     pub fn planner(&self) -> &Planner {
         self.decider.planner()
+    }
+
+    /// Whether the placer's model proves that a patch is admitted.
+    pub fn proves_admission(&mut self, context: &mut Context, patch: &Patch, admission: &Admission) -> bool {
+        context.refresh_settings(&mut self.settings);
+        self.is_settled(context) && context.document.proves_admission(&mut self.decider, &self.settings, patch, admission)
     }
 
     /// Whether it is known that no resource is unmanaged, in maintenance or blocked.

@@ -96,8 +96,8 @@ impl Admission {
 
 impl Audit {
     fn missing_after(&self, scenario: &Scenario) -> Missing {
-        self.simulate_and(scenario, |cib, (stable, after)| {
-            let report = super::ScenarioReport::of(scenario, &stable, &self.services, &after);
+        self.simulate_and(scenario, |cib, aftermath| {
+            let report = self.report_of(scenario, &aftermath);
             let mut missing = self.missing_in(cib, false);
             for service in report.lost.into_iter().chain(report.demoted).filter(|service| !self.accepted.contains(service)) {
                 missing.entry(service).or_insert(1);

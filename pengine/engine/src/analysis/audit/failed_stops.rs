@@ -16,7 +16,19 @@ use crate::actions::{can_fence, operation_settings};
 use crate::model::{ActionKey, OnFail, SchedulerState, Task};
 
 /// How a scenario ended, and where the services are then.
-pub(super) type Aftermath = (StableState, Services);
+#[derive(Debug)]
+pub(super) struct Aftermath {
+    pub stable: StableState,
+    /// Where they were before, if it has only some services. The others go on as they are.
+    pub before: Option<Services>,
+    pub after: Services,
+}
+
+impl From<(StableState, Services)> for Aftermath {
+    fn from((stable, after): (StableState, Services)) -> Self {
+        Self { stable, before: None, after }
+    }
+}
 
 /// The failed stops that lead to fencing, by node.
 #[derive(Debug, Default)]

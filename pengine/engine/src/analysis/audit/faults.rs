@@ -6,8 +6,8 @@ use rustc_hash::FxHashMap;
 
 use super::environment::cluster_nodes;
 use super::monitors::monitor;
-use super::scenario::{Scenario, agent_places, managed_places};
-use super::services::{leaves, service_of};
+use super::scenario::{Scenario, agent_places_of, managed_places};
+use super::services::service_of;
 use crate::actions::digest::{digest_of, parameter_set};
 use crate::analysis::record::{StateError, StatusSection, last_failure_entry};
 use crate::analysis::simulate::{Injections, SimulateError, inject};
@@ -25,6 +25,8 @@ const MOST_PRIMITIVES: usize = 200;
 pub(super) struct Faults {
     /// The digests of a start and of a monitor, by primitive and node. The scheduler forgets a failure that has none (ACT-41).
     digests: FxHashMap<(String, String), [String; 2]>,
+    /// The ids of the outermost resources that have each service, because a large cluster has a scenario for each.
+    tops: FxHashMap<String, Vec<String>>,
     /// Failed starts and stops take shortcuts. These lose the same services, but the others may end on other nodes.
     pub is_large: bool,
 }
@@ -51,14 +53,29 @@ impl Faults {
             let digests = keys.map(|key| digest_of(&parameter_set(run, leaf, node, key).parameters));
             ((run[leaf].id.clone(), run[node].name.clone()), digests)
         };
-        Self { digests: places.into_iter().map(digests).collect(), is_large }
+        let digests = places.into_iter().map(digests).collect();
+        let (cluster, mut tops) = (&run.cluster, FxHashMap::<String, Vec<String>>::default());
+        for &top in &cluster.top {
+            for service in BTreeSet::from_iter(cluster.leaves(top).into_iter().map(|leaf| service_of(cluster, leaf))) {
+                tops.entry(service.to_owned()).or_default().push(cluster[top].id.clone());
+            }
+        }
+        Self { digests, tops, is_large }
     }
 
     /// Changes a CIB as if a scenario had begun. `cluster` is the model of the same CIB. Returns the operations that fail from now on, as the
     /// execution of transitions expects them.
     pub fn apply(&self, scenario: &Scenario, cib: &mut Cib, cluster: &Cluster, now: i64) -> Result<Vec<String>, SimulateError> {
         let mut fail = |leaf: ResourceId, node: &str, fault: Fault| self.record(cib, cluster, (leaf, node), fault, now);
-        let find = |id: &str| leaves(cluster).find(|&leaf| cluster[leaf].id == id);
+        let of_service = |service: &str| {
+            let named = self.tops.get(service).into_iter().flatten().filter_map(|top| cluster.find(top));
+            Vec::from_iter(
+                named
+                    .flat_map(|top| cluster.leaves(top))
+                    .filter(|&leaf| !cluster[leaf].removed && service_of(cluster, leaf) == service),
+            )
+        };
+        let find = |id: &str| scenario.service().map(of_service)?.into_iter().find(|&leaf| cluster[leaf].id == id);
         let injections = match scenario {
             Scenario::NodeFailure { node } => match cluster.node_named(node).and_then(|node| cluster[node].connection) {
                 Some(connection) => {
@@ -88,7 +105,7 @@ impl Faults {
                 return Ok(vec![format!("{}_stop_0@{node}=1", history_name(cluster, leaf))]);
             }
             Scenario::StartFailure { service } => {
-                let places: Vec<_> = agent_places(cluster).filter(|&(leaf, _)| service_of(cluster, leaf) == service).collect();
+                let places: Vec<_> = agent_places_of(cluster, of_service(service).into_iter()).collect();
                 // Unless a failed start is fatal, the cluster may try a million times on each node.
                 let takes_shortcut = self.is_large || !cluster.options.start_failure_is_fatal;
                 let fault = if takes_shortcut { Fault::Start } else { Fault::Reported };

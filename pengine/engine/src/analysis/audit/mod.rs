@@ -4,6 +4,7 @@
 
 mod admission;
 mod agents;
+mod by_component;
 mod caveats;
 pub(crate) mod course;
 mod environment;
@@ -25,12 +26,14 @@ mod services;
 mod shared_storage;
 pub(crate) mod situation;
 mod stability;
+mod survivors;
 mod verdict;
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
 
 pub use admission::{ADMISSION, Admission, Shortage};
+use by_component::ComponentPlanner;
 pub use caveats::Caveat;
 use environment::{Environment, cluster_nodes};
 use failed_stops::{Aftermath, FailedStops};
@@ -47,12 +50,15 @@ use services::Services;
 pub(crate) use services::service_of;
 pub use stability::End;
 use stability::{FirstState, StableState, forget_restart_digests, run_observed, run_until_stable};
+pub use survivors::Survivors;
 pub use verdict::{Cause, StuckPlan, Verdict, WeakPoint};
 
 pub use super::careful::AvoidableLoss;
+use crate::analysis::careful::{FleetPlanner, Policy};
 use crate::analysis::fencing::FenceSetup;
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::SimulateError;
+use crate::base::passes::uncounted;
 use crate::cib::Cib;
 use crate::model::{Cluster, NodeMembership, Settings};
 use crate::plan::known_histories::has_rules;
@@ -97,9 +103,13 @@ pub struct Audit {
     configuration: Configuration,
     /// Nothing if each scenario has to plan for all resources.
     baseline: Option<Baseline>,
+    /// Nothing if the components can't be planned apart.
+    by_component: Option<ComponentPlanner>,
     /// The model of the CIB.
     cluster: Cluster,
     services: Services,
+    /// Those of them that run.
+    running: Survivors,
     faults: Faults,
     failed_stops: FailedStops,
     unnoticed: Unnoticed,
@@ -160,7 +170,9 @@ impl Audit {
         let mut run = Snapshot::read(&cib, &settings).run;
         environment.come_to_rest(&run.cluster, stable.locks.clone());
         configuration.remember_histories(&mut run);
-        let baseline = if has_rules(&cib) { None } else { configuration.remember_plan(&cib, &settings) };
+        // The placer's plans are never those of a baseline.
+        let has_baseline = !(has_rules(&cib) || environment.is_own && run.cluster.counts_capacities());
+        let baseline = if has_baseline { configuration.remember_plan(&cib, &settings) } else { None };
         let faults = Faults::of(&mut run);
         let failed_stops = if faults.is_large { FailedStops::of(&mut run, &environment) } else { FailedStops::default() };
         let cluster = run.cluster;
@@ -174,7 +186,12 @@ impl Audit {
         let mut caveats = caveats::all(environment.fencing.as_ref(), &unnoticed);
         caveats.append(&mut environment.caveats);
         cib.tree_mut().watch();
+        let policy = if environment.is_own { Policy::Careful } else { Policy::Pacemaker };
+        let may_divide = stable.end == End::Settled && stable.unfenced.is_empty() && !services.need_votes(&cluster);
+        let by_component = may_divide.then(|| FleetPlanner::for_simulations(&mut cib, &settings, policy)).flatten();
         Self {
+            by_component: by_component.map(ComponentPlanner::from),
+            running: Survivors::of(services.running().cloned()),
             cib,
             settings,
             configuration,
@@ -227,15 +244,42 @@ impl Audit {
 
     fn report_on(&self, scenario: &Scenario) -> ScenarioReport {
         if self.unnoticed.cause_for(scenario).is_some() {
-            return ScenarioReport::of(scenario, &StableState::new(self.stable.end.clone()), &self.services, &self.services);
+            let stable = StableState::new(self.stable.end.clone());
+            let own = scenario.service().map(|service| self.services.only([service]));
+            return ScenarioReport::of(scenario, &stable, [own.as_ref().unwrap_or(&self.services); 2], &self.running);
         }
-        let report = |(stable, after): &Aftermath| ScenarioReport::of(scenario, stable, &self.services, after);
-        let shared = self.failed_stops.aftermath(scenario, |example| self.simulate(example));
-        shared.map(report).or_else(|| self.carry_out_on_excerpt(scenario)).unwrap_or_else(|| report(&self.simulate(scenario)))
+        let shared = self.failed_stops.aftermath(scenario, |example| self.simulate_failed_stop(example));
+        shared.map_or_else(|| self.report_of(scenario, &self.simulate(scenario)), |shared| self.report_of(scenario, shared))
+    }
+
+    fn report_of(&self, scenario: &Scenario, Aftermath { stable, before, after }: &Aftermath) -> ScenarioReport {
+        ScenarioReport::of(scenario, stable, [before.as_ref().unwrap_or(&self.services), after], &self.running)
+    }
+
+    /// A failed stop that gets its node fenced costs the same services as the loss of that node, which is cheaper to plan.
+    fn simulate_failed_stop(&self, example: &Scenario) -> Aftermath {
+        let loss = example.failed_place().map(|(_, node)| Scenario::NodeFailure { node: node.to_owned() });
+        loss.and_then(|loss| self.simulate_by_component(&loss)).unwrap_or_else(|| self.simulate_whole(example))
+    }
+
+    /// Tries a scenario with as few resources as possible.
+    fn simulate(&self, scenario: &Scenario) -> Aftermath {
+        let of_part = self.simulate_by_component(scenario);
+        debug_assert!(
+            self.faults.is_large || of_part.as_ref().is_none_or(|part| self.ends_alike(scenario, part)),
+            "{scenario:?}"
+        );
+        of_part.or_else(|| self.simulate_on_excerpt(scenario)).unwrap_or_else(|| self.simulate_whole(scenario))
+    }
+
+    /// Whether whole plans lead to the same end. An agent interrupts only its own component there, so the transitions may be fewer.
+    fn ends_alike(&self, scenario: &Scenario, by_component: &Aftermath) -> bool {
+        let whole = self.report_of(scenario, &uncounted(|| self.simulate_whole(scenario)));
+        ScenarioReport { rounds: whole.rounds, ..self.report_of(scenario, by_component) } == whole
     }
 
     /// Tries the failure of a service only with the resources that depend on it. Returns nothing if these are too many.
-    fn carry_out_on_excerpt(&self, scenario: &Scenario) -> Option<ScenarioReport> {
+    fn simulate_on_excerpt(&self, scenario: &Scenario) -> Option<Aftermath> {
         let Self { settings, configuration, .. } = self;
         let baseline = self.baseline.as_ref()?;
         let mut components = baseline.concerned_by(scenario.service()?)?;
@@ -246,10 +290,7 @@ impl Audit {
             cib.tree_mut().watch();
             let failures = self.faults.apply(scenario, &mut cib, &cluster, settings.now).ok()?;
             match run_until_stable(&mut cib, settings, &scope, &self.environment, &failures) {
-                Ok((stable, after)) => {
-                    let before = Services::in_cluster(&cluster);
-                    return Some(ScenarioReport::of(scenario, &stable, &before, &after).with_others(&self.services, &before));
-                }
+                Ok((stable, after)) => return Some(Aftermath { stable, before: Some(Services::in_cluster(&cluster)), after }),
                 Err(Missing::Components(more)) => components.extend(more),
                 Err(Missing::All) => break,
             }
@@ -257,7 +298,7 @@ impl Audit {
         None
     }
 
-    fn simulate(&self, scenario: &Scenario) -> Aftermath {
+    fn simulate_whole(&self, scenario: &Scenario) -> Aftermath {
         self.simulate_and(scenario, |_, aftermath| aftermath)
     }
 
@@ -279,7 +320,7 @@ impl Audit {
             }
             Err(error) => (StableState::broken(&error), Services::of(&cib, &self.settings)),
         };
-        let found = look(&cib, aftermath);
+        let found = look(&cib, aftermath.into());
         copies().push(cib);
         found
     }
@@ -329,7 +370,7 @@ mod tests {
         let settings = Settings { now: 1_700_000_000, ..Settings::default() };
         let fixtures = std::fs::read_dir(pengine_testing::fixtures()).unwrap();
         let files = fixtures.map(|folder| folder.unwrap().path().join("cib.xml")).filter(|file| file.exists());
-        let (mut compared, mut excerpts) = (0, 0);
+        let (mut compared, mut excerpts, mut by_component) = (0, 0, 0);
         let mut files: Vec<_> = files.collect();
         files.sort();
         for file in files.into_iter().step_by(sample::step()) {
@@ -340,15 +381,21 @@ mod tests {
                 let (mut cib, all) = (start.clone(), Configuration::read(&start, &settings));
                 let Ok(failures) = audit.faults.apply(&scenario, &mut cib, &audit.cluster, settings.now) else { continue };
                 let Ok((stable, after)) = run_until_stable(&mut cib, &settings, &all, &audit.environment, &failures);
-                if let Some(report) = audit.carry_out_on_excerpt(&scenario) {
-                    assert_eq!(report, ScenarioReport::of(&scenario, &stable, &audit.services, &after), "{file:?}");
+                let expected = ScenarioReport::of(&scenario, &stable, [&audit.services, &after], &audit.running);
+                if let Some(aftermath) = audit.simulate_on_excerpt(&scenario) {
+                    assert_eq!(audit.report_of(&scenario, &aftermath), expected, "{file:?}");
                     excerpts += 1;
                 }
-                let (known, known_after) = audit.simulate(&scenario);
+                if let Some(aftermath) = audit.simulate_by_component(&scenario) {
+                    assert!(audit.ends_alike(&scenario, &aftermath), "{file:?}: {scenario:?}");
+                    by_component += 1;
+                }
+                let Aftermath { stable: known, after: known_after, .. } = audit.simulate_whole(&scenario);
                 assert_eq!((known.end, known.rounds, known_after), (stable.end, stable.rounds, after), "{file:?}: {scenario:?}");
                 compared += 1;
             }
         }
         assert!(compared > sample::of(500) && excerpts > sample::of(100), "{compared}, {excerpts}");
+        assert!(by_component > sample::of(100), "{by_component}");
     }
 }

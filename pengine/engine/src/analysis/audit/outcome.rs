@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::services::Services;
 use super::stability::{End, StableState};
-use super::{FORMAT, Scenario};
+use super::{FORMAT, Scenario, Survivors};
 
 /// The whole result of an audit.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub struct ScenarioReport {
     /// The number of transitions until then.
     pub rounds: usize,
     /// Services that still run afterwards, and still have a primary if they had one.
-    pub survives: Vec<String>,
+    pub survives: Survivors,
     /// Services that run nowhere afterwards.
     pub lost: Vec<String>,
     /// Services that had a promoted instance before, but not afterwards.
@@ -110,37 +110,35 @@ pub struct SingleNode {
 }
 
 impl ScenarioReport {
-    pub(super) fn of(scenario: &Scenario, stable: &StableState, before: &Services, after: &Services) -> Self {
+    /// `all` has the services that run before it. Those that `before` lacks go on as they are.
+    pub(super) fn of(scenario: &Scenario, stable: &StableState, [before, after]: [&Services; 2], all: &Survivors) -> Self {
         let mut report = Self {
             scenario: scenario.clone(),
             end: stable.end.clone(),
             rounds: stable.rounds,
-            survives: Vec::new(),
+            survives: all.clone(),
             lost: Vec::new(),
             demoted: Vec::new(),
             reduced: Vec::new(),
             moved: Vec::new(),
             disturbed: Vec::new(),
         };
-        for service in before.names() {
-            report.add(service, stable, before, after);
+        for service in before.running() {
+            if !report.add(service, stable, before, after) {
+                report.survives.remove(service);
+            }
         }
         report
     }
 
-    /// Completes a report about some services. The others go on as they are.
-    pub(super) fn with_others(self, all: &Services, tried: &Services) -> Self {
-        let gone: Vec<&String> = tried.running().filter(|service| self.survives.binary_search(service).is_err()).collect();
-        Self { survives: all.running().filter(|service| gone.binary_search(service).is_err()).cloned().collect(), ..self }
-    }
-
-    fn add(&mut self, service: &str, stable: &StableState, before: &Services, after: &Services) {
+    /// Returns whether the service survives.
+    fn add(&mut self, service: &str, stable: &StableState, before: &Services, after: &Services) -> bool {
         let (before_nodes, mut after_nodes) = (before.nodes(service), after.nodes(service));
         // The connection to a remote node has the name of the node, and is no use without it.
         let is_lost_node =
             matches!(&self.scenario, Scenario::NodeFailure { node } if node == service) && before.is_connection(service);
-        if before_nodes.is_empty() || is_lost_node {
-            return;
+        if is_lost_node {
+            return false;
         }
         let (before_primaries, mut after_primaries) = (before.primaries(service), after.primaries(service));
         // The cluster may take a service for healthy that has failed.
@@ -155,10 +153,10 @@ impl ScenarioReport {
             if !after.is_needless(service) {
                 self.lost.push(service.to_owned());
             }
-            return;
+            return false;
         }
         let is_demoted = !before_primaries.is_empty() && after_primaries.is_empty();
-        if is_demoted { &mut self.demoted } else { &mut self.survives }.push(service.to_owned());
+        self.demoted.extend(is_demoted.then(|| service.to_owned()));
         if after_nodes.len() < before_nodes.len() {
             self.reduced.push(Reduction { service: service.to_owned(), from: before_nodes.len(), to: after_nodes.len() });
         }
@@ -168,6 +166,7 @@ impl ScenarioReport {
             self.add_moves(service, &before_nodes, &after_nodes);
         }
         self.add_restarts(service, stable, &before_nodes, &after_nodes);
+        !is_demoted
     }
 
     fn add_moves(&mut self, service: &str, before_nodes: &BTreeSet<&str>, after_nodes: &BTreeSet<&str>) {

@@ -118,14 +118,26 @@ pub(super) fn of_domains(cluster: &Cluster, attribute: &str) -> Vec<Scenario> {
 
 /// The managed primitives that run, each with the nodes where it does.
 pub(super) fn managed_places(cluster: &Cluster) -> impl Iterator<Item = (ResourceId, NodeId)> {
-    let managed = leaves(cluster).filter(|&leaf| cluster[leaf].managed);
+    managed_places_of(cluster, leaves(cluster))
+}
+
+fn managed_places_of(cluster: &Cluster, leaves: impl Iterator<Item = ResourceId>) -> impl Iterator<Item = (ResourceId, NodeId)> {
+    let managed = leaves.filter(|&leaf| cluster[leaf].managed);
     let places = managed.flat_map(|leaf| cluster[leaf].active_on.iter().map(move |&node| (leaf, node)));
     places.filter(|&(_, node)| cluster[node].is_online_clean())
 }
 
 /// The places of the primitives that an agent starts and stops. The connections to guests and bundles only follow what launches them.
 pub(super) fn agent_places(cluster: &Cluster) -> impl Iterator<Item = (ResourceId, NodeId)> {
-    managed_places(cluster).filter(|&(leaf, _)| !cluster[leaf].is_connection || cluster[leaf].launcher.is_none())
+    agent_places_of(cluster, leaves(cluster))
+}
+
+/// The same for some primitives.
+pub(super) fn agent_places_of(
+    cluster: &Cluster,
+    leaves: impl Iterator<Item = ResourceId>,
+) -> impl Iterator<Item = (ResourceId, NodeId)> {
+    managed_places_of(cluster, leaves).filter(|&(leaf, _)| !cluster[leaf].is_connection || cluster[leaf].launcher.is_none())
 }
 
 impl Scenario {

@@ -39,10 +39,8 @@ impl Services {
 
     /// The services of a cluster, without resources that were removed from the configuration.
     pub fn in_cluster(cluster: &Cluster) -> Self {
-        let is_usable =
-            |&&node: &&NodeId| cluster[node].is_online_clean() && !cluster[node].standby && !cluster[node].is_remote_kind();
-        let usable_nodes = cluster.node_order.iter().filter(is_usable).count();
-        let mut services = Self { usable_nodes, ..Self::default() };
+        let mut services = Self::default();
+        services.count_usable_nodes(cluster);
         for leaf in leaves(cluster).filter(|&leaf| !is_switched_off(cluster, leaf)) {
             let service = service_of(cluster, leaf);
             if cluster[leaf].fencing_device {
@@ -70,6 +68,38 @@ impl Services {
         }
         services.disregard_primaries_without_majority(cluster);
         services
+    }
+
+    pub fn count_usable_nodes(&mut self, cluster: &Cluster) {
+        let is_usable =
+            |&&node: &&NodeId| cluster[node].is_online_clean() && !cluster[node].standby && !cluster[node].is_remote_kind();
+        self.usable_nodes = cluster.node_order.iter().filter(is_usable).count();
+    }
+
+    /// Takes over the services of an excerpt.
+    pub fn update(&mut self, excerpt: &Cluster) {
+        let Self { places, fence_devices, connections, promotable, .. } = Self::in_cluster(excerpt);
+        self.places.extend(places);
+        self.fence_devices.extend(fence_devices);
+        self.connections.extend(connections);
+        self.promotable.extend(promotable);
+    }
+
+    /// Only those of them with some names.
+    pub fn only<'n>(&self, names: impl IntoIterator<Item = &'n str>) -> Self {
+        let mut some = Self { usable_nodes: self.usable_nodes, ..Self::default() };
+        for (name, places) in names.into_iter().filter_map(|name| self.places.get_key_value(name)) {
+            some.places.insert(name.clone(), places.clone());
+            some.fence_devices.extend(self.fence_devices.get(name).cloned());
+            some.connections.extend(self.connections.get(name).cloned());
+            some.promotable.extend(self.promotable.get(name).cloned());
+        }
+        some
+    }
+
+    /// Whether any primary needs a majority of the nodes.
+    pub fn need_votes(&self, cluster: &Cluster) -> bool {
+        self.promotable.iter().any(|service| Voters::of(cluster, service).is_some())
     }
 
     /// Such a primary can't commit, and its agent would refuse a new one (NODE-88).

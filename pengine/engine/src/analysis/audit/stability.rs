@@ -9,12 +9,12 @@ use super::environment::Environment;
 use super::pending;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
-use crate::analysis::careful::{AssignmentChange, Policy};
+use crate::analysis::careful::{AssignmentChange, ClusterRound, Policy, Round};
 use crate::analysis::record::StatusSection;
-use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, PlannedTransition, SimulateError, execute_in_waves};
+use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, SimulateError, execute_in_waves};
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
 use crate::model::{Cluster, NodeId, ResourceId, Settings, Task};
-use crate::schedule::Schedule;
+use crate::schedule::Configuration;
 use crate::transition::{ActionWork, ExecutableAction};
 
 /// The maximum number of transitions. A start that fails on one node after the other takes a few for each.
@@ -79,7 +79,7 @@ impl StableState {
     }
 
     /// Records which services were stopped and started.
-    fn record(&mut self, cluster: &Cluster, events: Vec<Event>) {
+    pub fn record(&mut self, cluster: &Cluster, events: Vec<Event>) {
         let named: FxHashMap<&str, ResourceId> = leaves(cluster).map(|leaf| (cluster[leaf].id.as_str(), leaf)).collect();
         for event in events {
             let Event::Resource { name, operation, node, .. } = event else { continue };
@@ -104,20 +104,6 @@ impl StableState {
     }
 }
 
-/// The next transition, with the state that it was planned from.
-struct Round {
-    cluster: Cluster,
-    services: Services,
-    transition: PlannedTransition,
-    actions: Vec<String>,
-    /// The numbers of actions that the controller leaves out.
-    left_out: BTreeSet<u32>,
-    /// The attributes that nodes get when they are unfenced, as node, name and value (HIST-91).
-    unfencing: Vec<(NodeId, &'static str, String)>,
-    swapping: BTreeSet<ResourceId>,
-    assignments: Vec<AssignmentChange>,
-}
-
 /// Sees what happens in each transition, and may keep actions from ending.
 pub(super) trait Observer {
     /// The state that a transition is planned from. The last one is the stable state.
@@ -140,52 +126,87 @@ impl Observer for FirstState {
     }
 }
 
-impl Round {
-    fn plan<S: Scope>(cib: &Cib, settings: &Settings, scope: &S, is_own: bool) -> Result<Self, S::Exceeded> {
-        let snapshot = scope.read(cib, settings);
-        let services = Services::in_cluster(&snapshot.run.cluster);
-        let mut planned = snapshot.schedule();
-        scope.check(&mut planned)?;
-        if !is_own || !planned.may_need_precautions() {
-            return Ok(Self::of(planned, services, is_own));
-        }
-        // An excerpt can't tell: without its surroundings, it may lack a fence device.
-        scope.require_all()?;
-        let careful = planned.under(Policy::Careful);
-        let assignments = careful.assignment_changes();
-        Ok(Self { assignments, ..Self::of(careful, services, is_own) })
+/// Plans the next transition. Also returns where the services are before it.
+fn plan<S: Scope>(cib: &Cib, settings: &Settings, scope: &S, is_own: bool) -> Result<(Services, ClusterRound), S::Exceeded> {
+    let snapshot = scope.read(cib, settings);
+    let services = Services::in_cluster(&snapshot.run.cluster);
+    let mut planned = snapshot.schedule();
+    scope.check(&mut planned)?;
+    if !is_own || !planned.may_need_precautions() {
+        let round = Round::of(&planned, is_own);
+        return Ok((services, (planned.run.cluster, round)));
     }
+    // An excerpt can't tell: without its surroundings, it may lack a fence device.
+    scope.require_all()?;
+    let careful = planned.under(Policy::Careful);
+    let round = Round { assignments: careful.assignment_changes(), ..Round::of(&careful, is_own) };
+    Ok((services, (careful.run.cluster, round)))
+}
 
-    fn of(planned: Schedule<'_>, services: Services, is_own: bool) -> Self {
-        let mut transition = PlannedTransition::of(&planned.run, &planned.selection);
-        let left_out = match planned.filtered_plan(is_own) {
-            Some((plan, orderings)) => {
-                transition.add_orderings(&planned.selection, &orderings);
-                transition.actions().iter().map(ExecutableAction::number).filter(|number| !plan.contains(number)).collect()
-            }
-            None => BTreeSet::new(),
+/// The actions of a round that make progress.
+pub(super) fn progress_keys(cluster: &Cluster, round: &Round) -> Vec<String> {
+    round.transition.actions().iter().filter_map(|action| progress_key(cluster, action)).collect()
+}
+
+/// What all rounds of one simulation have in common.
+pub(super) struct Conditions<'a> {
+    pub environment: &'a Environment,
+    /// The operations that fail.
+    pub failures: &'a [String],
+    /// The time of new results.
+    pub real_now: i64,
+}
+
+impl Conditions<'_> {
+    /// Carries out a transition, but for the fencing of some nodes and for what is held back. Returns its events, and whether agents have set
+    /// attributes, and shared ones. None if it has changed nothing for the next plan.
+    pub fn carry_out(
+        &self,
+        cib: &mut Cib,
+        cluster: &Cluster,
+        Round { transition, left_out, unfencing, swapping, .. }: Round,
+        holds_back: impl Fn(&ExecutableAction) -> bool,
+        stable: &mut StableState,
+    ) -> Result<Option<(Vec<Event>, AttributeUpdates)>, SimulateError> {
+        let (failures, real_now, agents) = (self.failures, self.real_now, &self.environment.agents);
+        stable.swapping.extend(swapping.into_iter().map(|leaf| service_of(cluster, leaf).to_owned()));
+        let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
+        let is_left_out = |action: &ExecutableAction| {
+            left_out.contains(&action.number())
+                || action.fence_target().is_some_and(|node| stable.unfenced.contains(&cluster[node].name))
+                || holds_back(action)
         };
-        let mut unfencing = Vec::new();
-        for action in transition.actions().iter().filter(|action| action.task == Task::Fence && action.fence_target().is_none()) {
-            let meta = &planned.run[action.action].meta;
-            let digests = ["#digests-all", "#digests-secure"].into_iter();
-            let digests = digests.filter_map(|name| Some((name, meta.get(name.trim_start_matches('#'))?.to_owned())));
-            let values = digests.chain([("#node-unfenced", "1".to_owned())]);
-            unfencing.extend(values.filter_map(|(name, value)| Some((action.node?, name, value))));
+        let interrupts = |action: &ExecutableAction| agents.interrupt(cluster, action);
+        let refusal = |action: &ExecutableAction| agents.refusal(cluster, action, &mut stable.locks);
+        let events = execute_in_waves(cib, cluster, transition, options, is_left_out, interrupts, refusal)?;
+        // All that is planned may wait for a fencing, or for a resource that the cluster leaves alone. Then nothing more happens.
+        if !events.iter().any(may_change_plan) {
+            return Ok(None);
         }
-        let cluster = planned.run.cluster;
-        let actions = transition.actions().iter().filter_map(|action| progress_key(&cluster, action)).collect();
-        Self {
-            cluster,
-            services,
-            transition,
-            actions,
-            left_out,
-            unfencing,
-            swapping: planned.selection.swapping,
-            assignments: Vec::new(),
-        }
+        let updates = agents.updates(cluster, &events);
+        let set = AttributeUpdates { are_any: !updates.is_empty(), are_shared: updates.are_shared() };
+        updates.write(cib, cluster);
+        record_unfencing(cib, cluster, &unfencing, &events);
+        Ok(Some((events, set)))
     }
+}
+
+/// The attributes that agents have set in a transition.
+pub(super) struct AttributeUpdates {
+    pub are_any: bool,
+    /// They may concern other resources.
+    pub are_shared: bool,
+}
+
+/// Whether a simulation may go on after so many transitions, in some of which agents have set attributes.
+pub(super) fn has_patience(rounds: usize, interruptions: usize) -> bool {
+    rounds <= MAX_ROUNDS + interruptions.min(MAX_INTERRUPTIONS)
+}
+
+/// The time for new results. They have to be later than all others, whatever time the scheduler plans for.
+pub(super) fn time_of_results(cib: &Cib, settings: &Settings, configuration: &Configuration) -> i64 {
+    let latest = changed_entries(cib).filter_map(|entry| parse_integer(entry.attr("last-rc-change")?)).max();
+    settings.now.max(latest.max(configuration.latest_result()).map_or(i64::MIN, |latest| latest.saturating_add(1)))
 }
 
 /// Carries out transitions on a CIB until it is stable, while some operations fail. Also returns where its services are then.
@@ -210,8 +231,7 @@ pub(super) fn run_observed<S: Scope>(
 ) -> Result<(StableState, Services), S::Exceeded> {
     let mut stable = StableState { locks: environment.locks.clone(), ..StableState::new(End::Unsettled) };
     let mut done: Vec<(Services, Vec<String>)> = Vec::new();
-    let latest = scope.configuration().latest_result().max(latest_result(cib));
-    let real_now = settings.now.max(latest.map_or(i64::MIN, |latest| latest.saturating_add(1)));
+    let real_now = time_of_results(cib, settings, scope.configuration());
     if environment.has_pending {
         let cluster = scope.read(cib, settings).run.cluster;
         observer.state(&cluster);
@@ -221,50 +241,37 @@ pub(super) fn run_observed<S: Scope>(
         observer.events(&cluster, &events);
     }
     let mut interruptions = 0;
-    while done.len() <= MAX_ROUNDS + interruptions.min(MAX_INTERRUPTIONS) {
+    let conditions = Conditions { environment, failures, real_now };
+    while has_patience(done.len(), interruptions) {
         stable.rounds = done.len();
         environment.count_votes(cib);
-        let Round { cluster, services, transition, actions, left_out, unfencing, swapping, assignments } =
-            Round::plan(cib, settings, scope, environment.is_own)?;
-        record_assignments(cib, &assignments);
+        let (services, (cluster, round)) = plan(cib, settings, scope, environment.is_own)?;
+        record_assignments(cib, &round.assignments);
         observer.state(&cluster);
-        let targets = transition.actions().iter().filter_map(ExecutableAction::fence_target);
-        let unfenceable: Vec<NodeId> = targets.filter(|&node| !environment.can_fence(&cluster, node)).collect();
-        stable.unfenced = unfenceable.iter().map(|&node| cluster[node].name.clone()).collect();
-        if actions.is_empty() {
+        let targets = round.transition.actions().iter().filter_map(ExecutableAction::fence_target);
+        stable.unfenced =
+            targets.filter(|&node| !environment.can_fence(&cluster, node)).map(|node| cluster[node].name.clone()).collect();
+        let now = (services, progress_keys(&cluster, &round));
+        if now.1.is_empty() {
             stable.end = End::Settled;
-            return Ok((stable, services));
+            return Ok((stable, now.0));
         }
-        let now = (services, actions);
         if let Some(first) = done.iter().position(|before| *before == now) {
             stable.end = End::Cycle { rounds: done.split_off(first).into_iter().map(|(_, actions)| actions).collect() };
             return Ok((stable, now.0));
         }
         done.push(now);
-        stable.swapping.extend(swapping.into_iter().map(|leaf| service_of(&cluster, leaf).to_owned()));
-        let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
-        let is_left_out = |action: &ExecutableAction| {
-            left_out.contains(&action.number())
-                || action.fence_target().is_some_and(|node| unfenceable.contains(&node))
-                || observer.holds_back(&cluster, action)
-        };
-        let interrupts = |action: &ExecutableAction| environment.agents.interrupt(&cluster, action);
-        let refusal = |action: &ExecutableAction| environment.agents.refusal(&cluster, action, &mut stable.locks);
-        match execute_in_waves(cib, &cluster, transition, options, is_left_out, interrupts, refusal) {
-            // All that is planned may wait for a fencing, or for a resource that the cluster leaves alone. Then nothing more happens.
-            Ok(events) if !events.iter().any(may_change_plan) => {
+        match conditions.carry_out(cib, &cluster, round, |action| observer.holds_back(&cluster, action), &mut stable) {
+            Ok(None) => {
                 stable.end = End::Settled;
                 return Ok((stable, done.pop().map(|(services, _)| services).unwrap_or_default()));
             }
-            Ok(events) => {
+            Ok(Some((events, updates))) => {
                 forget_restart_digests(cib);
-                let updates = environment.agents.updates(&cluster, &events);
-                if updates.are_shared() {
+                if updates.are_shared {
                     scope.require_all()?;
                 }
-                interruptions += usize::from(!updates.is_empty());
-                updates.write(cib, &cluster);
-                record_unfencing(cib, &cluster, &unfencing, &events);
+                interruptions += usize::from(updates.are_any);
                 observer.events(&cluster, &events);
                 stable.record(&cluster, events);
             }
@@ -274,11 +281,11 @@ pub(super) fn run_observed<S: Scope>(
             }
         }
     }
-    Ok((stable, Round::plan(cib, settings, scope, environment.is_own)?.services))
+    Ok((stable, plan(cib, settings, scope, environment.is_own)?.0))
 }
 
 /// Stores the placer's choices, as a controller does.
-fn record_assignments(cib: &mut Cib, changes: &[AssignmentChange]) {
+pub(super) fn record_assignments(cib: &mut Cib, changes: &[AssignmentChange]) {
     if changes.is_empty() {
         return;
     }
@@ -316,11 +323,6 @@ fn may_change_plan(event: &Event) -> bool {
     }
 }
 
-/// The time of the latest result in the changed histories. New results have to be later, whatever time the scheduler plans for.
-fn latest_result(cib: &Cib) -> Option<i64> {
-    changed_entries(cib).filter_map(|entry| parse_integer(entry.attr("last-rc-change")?)).max()
-}
-
 /// Removes the digests that a real agent would report again after each operation.
 pub(super) fn forget_restart_digests(cib: &mut Cib) {
     let written = |at: &ElementRef<'_>| at.attr("crm-debug-origin") == Some(ORIGIN);
@@ -334,9 +336,8 @@ pub(super) fn forget_restart_digests(cib: &mut Cib) {
 
 /// The entries of all histories that have changed since the CIB is watched, or of all histories if it isn't.
 fn changed_entries(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
-    let lists = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    let lists = lists.flat_map(|state| state.children_named("lrm")).flat_map(|lrm| lrm.children_named("lrm_resources"));
-    let histories = lists.flat_map(|list| list.children_named("lrm_resource")).filter(|history| !history.is_unchanged());
+    let touched = cib.root().tree().touched().map(|id| cib.element(id));
+    let histories = touched.filter(|history| history.name() == "lrm_resource" && history.ancestry().count() == 6);
     histories.flat_map(|history| history.children_named("lrm_rsc_op"))
 }
 
@@ -359,7 +360,6 @@ fn progress_key(cluster: &Cluster, action: &ExecutableAction) -> Option<String> 
 #[allow(clippy::unwrap_used, clippy::panic)]
 mod tests {
     use super::*;
-    use crate::schedule::Configuration;
 
     fn stable_state(text: &str) -> StableState {
         let (mut cib, settings) = (Cib::parse(text).unwrap(), Settings { now: 1_700_000_000, ..Settings::default() });

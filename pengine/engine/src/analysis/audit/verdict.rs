@@ -243,8 +243,8 @@ impl Audit {
     fn weak_point(&self, at: &ScenarioReport, may_plan: bool) -> WeakPoint {
         let causes = match self.unnoticed.cause_for(&at.scenario) {
             Some(cause) => vec![cause],
-            None if may_plan => self.simulate_and(&at.scenario, |cib, (stable, _)| {
-                self.causes(cib, &stable, &at.demoted.iter().chain(&at.lost).collect::<Vec<_>>(), Some(&at.scenario))
+            None if may_plan => self.simulate_and(&at.scenario, |cib, aftermath| {
+                self.causes(cib, &aftermath.stable, &at.demoted.iter().chain(&at.lost).collect::<Vec<_>>(), Some(&at.scenario))
             }),
             None => Vec::new(),
         };

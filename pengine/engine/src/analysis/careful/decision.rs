@@ -4,6 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::placement::FleetPlanner;
 use super::{AssignmentChange, Plan, Policy, StepWork, decide};
+#[cfg(feature = "check")]
+use crate::analysis::audit::Admission;
+use crate::base::passes::uncounted;
 use crate::cib::{Cib, resources_share_capacity};
 use crate::model::{Diagnostic, Places, Settings};
 use crate::schedule::{Planner, Schedule};
@@ -89,7 +92,11 @@ impl Decider {
         if let Some(fleet) = &mut self.fleet {
             self.planner = Planner::default();
             let Some(decision) = fleet.decide(cib, settings, fence_reasons) else { return whole(cib) };
-            debug_assert_eq!(&decision.effects() ^ &whole(cib).effects(), BTreeSet::new(), "a whole plan decides otherwise");
+            debug_assert_eq!(
+                &decision.effects() ^ &uncounted(|| whole(cib)).effects(),
+                BTreeSet::new(),
+                "a whole plan decides otherwise"
+            );
             return decision;
         }
         let quick = self.planner.schedule_stored(cib, settings);
@@ -98,6 +105,26 @@ impl Decider {
         }
         drop(quick);
         whole(cib)
+    }
+
+    /// Whether the placer's model proves that a patch is admitted. Otherwise only [`Admission::check`] can tell.
+    #[cfg(feature = "check")]
+    pub fn proves_admission(
+        &mut self,
+        cib: &mut Cib,
+        settings: &Settings,
+        patch: &crate::cib::Patch,
+        admission: &Admission,
+    ) -> bool {
+        let loses_host = match admission {
+            Admission::Fits => false,
+            Admission::Host => true,
+            Admission::Domain(_) => return false,
+        };
+        self.fleet = self.fleet.take().and_then(|known| FleetPlanner::following(Some(known), cib, settings));
+        let Some(fleet) = &mut self.fleet else { return false };
+        fleet.decide(cib, settings, |_| BTreeMap::new()).is_some_and(|decision| decision.plan.steps.is_empty())
+            && fleet.has_room_after(cib, settings, patch, loses_host)
     }
 
     /// What it knows of Pacemaker's last plan.

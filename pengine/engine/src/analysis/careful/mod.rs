@@ -25,6 +25,7 @@ mod probes_first;
 mod refusals;
 mod removed_order;
 mod restarted_primaries;
+mod round;
 mod second_primaries;
 mod step;
 mod surplus_primaries;
@@ -38,8 +39,10 @@ pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
 pub use placement::{AssignmentChange, AvoidableLoss, MAKE_ROOM, PREEMPTION, Relocation, UnawaitedStart, notification_list};
+pub(crate) use placement::{FleetPlanner, FleetTrials};
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
+pub(crate) use round::{ClusterRound, Round};
 pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 
 use crate::analysis::record::OWN_ORIGIN;

@@ -106,7 +106,8 @@ impl<'c> Definitions<'c> {
 }
 
 /// Whether the checks relate a piece only to those that it names, or that name it.
-pub(crate) fn is_checked_alone(piece: ElementRef<'_>) -> bool {
+#[must_use]
+pub fn is_checked_alone(piece: ElementRef<'_>) -> bool {
     let is_plain = |part: ElementRef<'_>| {
         let has_plain_agent =
             || part.attr("class") != Some("stonith") && part.attr("type").is_some_and(|agent| !provides_storage(agent));

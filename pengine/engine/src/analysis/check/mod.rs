@@ -43,8 +43,7 @@ mod vocabulary;
 use std::borrow::Cow;
 
 pub(crate) use bystanders::Bystanders;
-pub use bystanders::changed_parts;
-pub(crate) use bystanders::is_checked_alone;
+pub use bystanders::{changed_parts, is_checked_alone};
 pub use change::{check_change, ticket_typo};
 pub use code::Code;
 use collector::FindingCollector;

@@ -6,7 +6,8 @@ use rustc_hash::FxHashSet;
 
 use super::context::ExplainContext;
 use super::{Change, ChangeNote, Remedy, Unknown};
-use crate::analysis::careful::{Policy, decide};
+use crate::analysis::careful::{FleetTrials, Policy, decide};
+use crate::base::passes::uncounted;
 use crate::cib::{Cib, Score};
 use crate::model::{NodeId, ResourceId, Settings};
 use crate::schedule::{Planner, Schedule, Trials};
@@ -31,8 +32,16 @@ impl ExplainContext<'_, '_> {
         let others = self.run.cluster.node_order.iter().copied().filter(|node| self.score(resource, *node).is_none());
         let nodes: Vec<NodeId> = self.ranked(resource).into_iter().chain(others).filter(is_target).collect();
         let settings = &Settings { keep_causes: false, ..self.run.settings.clone() };
-        let search =
-            Preferences { cib: self.run.cib, settings, context: self, resource, nodes: &nodes, planner, trials: OnceCell::new() };
+        let search = Preferences {
+            cib: self.run.cib,
+            settings,
+            context: self,
+            resource,
+            nodes: &nodes,
+            planner,
+            trials: OnceCell::new(),
+            fleet: OnceCell::new(),
+        };
         Ok(search.least_preference().or_else(|| self.change_towards(resource, &nodes, remedies)))
     }
 }
@@ -46,6 +55,8 @@ struct Preferences<'t, 's, 'c> {
     nodes: &'t [NodeId],
     planner: &'t Planner,
     trials: OnceCell<Option<Trials<'t>>>,
+    /// It takes their place in a cluster with capacities.
+    fleet: OnceCell<Option<FleetTrials<'t>>>,
 }
 
 impl Preferences<'_, '_, '_> {
@@ -56,14 +67,20 @@ impl Preferences<'_, '_, '_> {
         let note_for_part = |part: &Schedule<'_>| {
             (policy == Policy::Pacemaker || !part.may_need_precautions()).then(|| self.note(change.clone(), part))
         };
+        let edit = |cib: &mut Cib| change.apply(cib, cluster);
+        let whole = || {
+            let mut cib = self.cib.clone();
+            edit(&mut cib);
+            self.note(change.clone(), &decide(&cib, self.settings, policy))
+        };
+        let fleet = self.fleet.get_or_init(|| FleetTrials::of(self.context.schedule).filter(|_| policy == Policy::Careful));
+        if let Some(fleet) = fleet {
+            let note = fleet.plan(self.settings, &names, edit, |part| self.note(change.clone(), part));
+            debug_assert!(note.as_ref().is_none_or(|note| *note == uncounted(whole)), "a whole plan says otherwise");
+            return note.unwrap_or_else(whole);
+        }
         let trials = self.trials.get_or_init(|| Trials::of(self.cib, self.settings, self.planner));
-        trials.as_ref().and_then(|trials| trials.plan(&names, |cib| change.apply(cib, cluster), note_for_part)).unwrap_or_else(
-            || {
-                let mut cib = self.cib.clone();
-                change.apply(&mut cib, cluster);
-                self.note(change.clone(), &decide(&cib, self.settings, policy))
-            },
-        )
+        trials.as_ref().and_then(|trials| trials.plan(&names, edit, note_for_part)).unwrap_or_else(whole)
     }
 
     /// None if the resource is on none of the wanted nodes in the plan for a change.

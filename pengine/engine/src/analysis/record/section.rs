@@ -19,8 +19,7 @@ pub struct StatusSection<'c> {
     nodes: Option<ElementId>,
     /// Whether nodes that are used but not configured are added to the configuration (SIM-67.1).
     invents_nodes: bool,
-    /// Most sections make one change, so only the second search for a state builds the indexes.
-    has_searched: bool,
+    /// Only a search for a state that is missing or ambiguous builds the indexes.
     is_indexed: bool,
     states_by_name: FxHashMap<String, Vec<ElementId>>,
     states_by_id: FxHashMap<String, Vec<ElementId>>,
@@ -69,7 +68,6 @@ impl<'c> StatusSection<'c> {
             status,
             nodes,
             invents_nodes,
-            has_searched: false,
             is_indexed: false,
             states_by_name: FxHashMap::default(),
             states_by_id: FxHashMap::default(),
@@ -103,7 +101,7 @@ impl<'c> StatusSection<'c> {
         if self.invents_nodes {
             self.configure_node(name);
         }
-        if !std::mem::replace(&mut self.has_searched, true) {
+        if !self.is_indexed {
             let mut named =
                 self.tree.get(self.status).states_named(name).into_iter().filter(|state| state.attr("uname") == Some(name));
             if let Some(only) = named.next().filter(|only| only.id().is_some() && named.next().is_none()) {

@@ -41,7 +41,7 @@ pub struct Execution {
 }
 
 /// A transition that is ready to be carried out. It doesn't borrow from the CIB that it was planned from.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct PlannedTransition {
     actions: Vec<ExecutableAction>,
     worklist: Worklist,

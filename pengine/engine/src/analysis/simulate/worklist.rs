@@ -12,7 +12,7 @@ use crate::model::ActionId;
 use crate::plan::selection::inputs::Selection;
 
 /// The synapses that are ready, and the inputs that the others wait for.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub(super) struct Worklist {
     /// The number of unfinished inputs of each synapse.
     waiting: Vec<usize>,

@@ -48,12 +48,6 @@ impl Patch {
         differences(before, after).map(|(removed, added)| Self::of(&removed, &added))
     }
 
-    /// Whether it leaves all present pieces as they are.
-    #[must_use]
-    pub fn only_adds(&self) -> bool {
-        self.removed.is_empty()
-    }
-
     /// The ids that it removes, adds or mentions.
     pub fn names(&self) -> impl Iterator<Item = &str> {
         self.removed.iter().chain(&self.ids).map(String::as_str)

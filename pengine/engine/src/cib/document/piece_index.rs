@@ -11,12 +11,11 @@ use smol_str::SmolStr;
 
 use super::patch::{Patch, is_list_of_pieces, pieces, sections};
 use super::{Cib, configuration};
-use crate::analysis::check::is_checked_alone;
 use crate::base::limits::Limits;
 use crate::cib::{ConfiguredResource, ElementId, ElementRef, Tree, makes_node, names_in, parse_integer, write_xml};
 
 /// The pieces of one configuration by their ids, and by the names that they mention.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone)]
 pub struct PieceIndex {
     /// The piece that has each id in it.
     owners: FxHashMap<SmolStr, ElementId>,
@@ -28,6 +27,7 @@ pub struct PieceIndex {
     common: BTreeSet<ElementId>,
     /// The pieces that the checks relate to others by what their agents are for.
     related: BTreeSet<ElementId>,
+    is_checked_alone: fn(ElementRef<'_>) -> bool,
     size: Size,
 }
 
@@ -50,9 +50,10 @@ pub enum Reach {
 }
 
 impl PieceIndex {
-    /// None if ids don't tell the pieces apart, or if these depend on each other in other ways than by their names.
+    /// None if ids don't tell the pieces apart, or if these depend on each other in other ways than by their names. The function says
+    /// whether the checks relate a piece only to those that it names, or that name it.
     #[must_use]
-    pub fn of(cib: &Cib) -> Option<Self> {
+    pub fn of(cib: &Cib, is_checked_alone: fn(ElementRef<'_>) -> bool) -> Option<Self> {
         let has_unique_sections = sections(cib).all(|section| cib.section(section.name()).is_some());
         let mut defaults = cib.section("rsc_defaults").into_iter().flat_map(ElementRef::descendants);
         if !has_unique_sections || cib.tree.has_comments() || cib.is_too_new() || defaults.any(is_instance_count) {
@@ -60,7 +61,8 @@ impl PieceIndex {
         }
         cib.root().children().map(ElementRef::name).eq(["configuration", "status"]).then_some(())?;
         configuration(cib.root()).all(is_self_contained).then_some(())?;
-        let mut index = Self::default();
+        let (owners, mentions, ranks, next_rank, common, related, size) = Default::default();
+        let mut index = Self { owners, mentions, ranks, next_rank, common, related, is_checked_alone, size };
         for piece in pieces(cib) {
             piece.id()?;
             index.add(piece, None).then_some(())?;
@@ -157,7 +159,7 @@ impl PieceIndex {
             size.count(piece, usize::saturating_add);
         }
         let is_too_wide =
-            |&piece: &ElementRef<'_>| piece.name() == "template" || reach == Reach::Checks && !is_checked_alone(piece);
+            |&piece: &ElementRef<'_>| piece.name() == "template" || reach == Reach::Checks && !(self.is_checked_alone)(piece);
         if removed.iter().chain(&changed).any(is_too_wide) {
             return None;
         }
@@ -191,7 +193,7 @@ impl PieceIndex {
             self.mentions.entry(name.into()).or_default().push(id);
         }
         self.common.extend(is_common(piece).then_some(id));
-        self.related.extend((!is_checked_alone(piece)).then_some(id));
+        self.related.extend((!(self.is_checked_alone)(piece)).then_some(id));
         self.size.count(piece, usize::saturating_add);
         ids_in(piece).all(|name| self.owners.insert(name.into(), id).is_none())
     }

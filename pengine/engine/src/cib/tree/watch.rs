@@ -84,6 +84,43 @@ impl Tree {
     }
 }
 
+impl Tree {
+    /// The elements that are new, or that have changed or have a child that has, since [`Tree::watch`].
+    pub(crate) fn touched(&self) -> impl Iterator<Item = ElementId> {
+        const BLOCK: usize = 256;
+        let blocks = self.changed.chunks(BLOCK).enumerate().filter(|(_, block)| **block != [false; BLOCK][..block.len()]);
+        let old = blocks.flat_map(|(number, block)| (0..block.len()).filter(|&at| block[at]).map(move |at| number * BLOCK + at));
+        old.chain(self.changed.len()..self.len()).map(ElementId::new)
+    }
+
+    /// Undoes all changes at the cost of their number, and returns the elements that had changed. This tree must be a copy of the original,
+    /// which has not changed since its own [`Tree::watch`].
+    pub(crate) fn roll_back_to(&mut self, original: &Self) -> Vec<ElementId> {
+        let touched = Vec::from_iter(self.touched().filter(|&id| original.has(id)));
+        for &id in &touched {
+            self.unindex_state(id);
+            self.child_indexes.remove(&id);
+            self.changed[id.index()] = false;
+            let attributes = original.elements[id].attributes.clone();
+            let attributes = attributes.start as usize..attributes.end as usize;
+            self.attributes[attributes.clone()].copy_from_slice(&original.attributes[attributes]);
+            // The links between its children change with them.
+            for element in std::iter::once(id).chain(original.get(id).children().map(ElementRef::element_id)) {
+                self.elements[element] = original.elements[element].clone();
+            }
+        }
+        self.child_indexes.retain(|&parent, _| original.has(parent));
+        self.elements.truncate(original.len());
+        self.attributes.truncate(original.attributes.len());
+        self.large_attributes.truncate(original.large_attributes.len());
+        self.text.truncate(original.text.len());
+        self.last_values.clone_from(&original.last_values);
+        self.comments.clone_from(&original.comments);
+        self.journal.clone_from(&original.journal);
+        touched
+    }
+}
+
 impl ElementRef<'_> {
     /// Whether neither the element nor anything directly in it has changed since [`Tree::watch`].
     pub(crate) fn is_unchanged(self) -> bool {

@@ -25,7 +25,7 @@ impl Audit {
             let Scenario::NodeFailure { node } = &at.scenario else { continue };
             let node = escaped(node);
             for (id, service, is_up) in &services {
-                let is_listed = at.survives.binary_search_by(|survivor| survivor.as_str().cmp(id)).is_ok();
+                let is_listed = at.survives.contains(id);
                 let survives = *is_up && is_listed && at.end == End::Settled;
                 let _ = writeln!(text, "{name}{{service=\"{service}\",lost_node=\"{node}\"}} {}", u8::from(survives));
             }

@@ -34,7 +34,7 @@ mod units;
 
 pub use assignments::AssignmentChange;
 pub use avoidable::AvoidableLoss;
-pub(super) use by_component::FleetPlanner;
+pub(crate) use by_component::{FleetPlanner, FleetTrials};
 use fleet::Fleet;
 pub use late_notifications::notification_list;
 use ledger::Ledger;

@@ -82,7 +82,11 @@ impl FleetPlanner {
     }
 
     /// Also returns the numbers that the units of each component have in the fleet.
-    fn fleet_of<'p>(&'p self, components: &[(&Key, &Model)], blocked: &BTreeSet<SmolStr>) -> (Fleet<'p>, Vec<Vec<usize>>) {
+    pub(super) fn fleet_of<'p>(
+        &'p self,
+        components: &[(&Key, &Model)],
+        blocked: &BTreeSet<SmolStr>,
+    ) -> (Fleet<'p>, Vec<Vec<usize>>) {
         let hosts = &self.index.hosts;
         let capacities = hosts.capacities.iter().map(String::as_str).collect();
         let mut fleet = Fleet::empty(&hosts.cluster, hosts.available.clone(), capacities, hosts.rooms.clone());
@@ -152,7 +156,7 @@ fn is_at_rest(ledger: &Ledger<'_>, instance: usize) -> bool {
 
 /// Whether the settled components can have no bearing on a result. They could only if something lacked room: then one of them might
 /// have to make way.
-fn has_room_for_all(ledger: &Ledger<'_>) -> bool {
+pub(super) fn has_room_for_all(ledger: &Ledger<'_>) -> bool {
     let fleet = ledger.fleet;
     let (kept, is_demanding) =
         (kept(fleet), |at| better_nodes(ledger, at).any(|node| ledger.score(at, node) == Some(Score::INFINITY)));

@@ -32,6 +32,8 @@ pub(super) struct Index {
 pub(super) struct Changes {
     /// The names of resources.
     pub names: Vec<SmolStr>,
+    /// The same for what has changed on nodes that are offline.
+    pub on_offline_nodes: Vec<(NodeId, SmolStr)>,
     /// The nodes as they were, if they were read again.
     pub old_hosts: Option<Arc<Hosts>>,
 }
@@ -49,14 +51,20 @@ struct Outdated {
 impl Index {
     /// Also returns all names that the state has. None if the document can't be planned by component.
     pub fn of(cib: &mut Cib, settings: &Settings) -> Option<(Self, Vec<SmolStr>)> {
+        let (index, names) = Self::unwatched(cib, settings)?;
+        Some((Self { watch: cib.tree_mut().watch(), ..index }, names))
+    }
+
+    /// The same for a document that will not change.
+    pub fn unwatched(cib: &Cib, settings: &Settings) -> Option<(Self, Vec<SmolStr>)> {
         let (definitions, hosts) = (Definitions::of(cib).filter(|_| !cib.is_too_new())?, Hosts::read(cib, settings)?);
         let (mut records, mut names) = (Records::default(), Vec::new());
         for node in hosts.cluster.nodes.ids() {
             names.extend(records.scan(node, hosts.get(node).parts.state.map(|state| cib.element(state))));
         }
         let tickets = cib.section("status")?.child("tickets").map(ElementRef::element_id);
-        let (root, watch) = (RootContent::of(cib), cib.tree_mut().watch());
-        let elements = cib.tree_mut().len();
+        let (root, watch) = (RootContent::of(cib), Watch::default());
+        let elements = cib.root().tree().len();
         Some((Self { watch, elements, root, definitions: definitions.into(), hosts: hosts.into(), records, tickets }, names))
     }
 
@@ -94,12 +102,28 @@ impl Index {
                 let state = self.hosts.get(node).parts.state;
                 let is_new = node.index() >= old.len() || old.get(node).parts.state != state;
                 if is_new || state.is_some_and(|state| outdated.states.contains(&state)) {
-                    changes.names.extend(self.records.scan(node, state.map(|state| cib.element(state))));
+                    let names = self.records.scan(node, state.map(|state| cib.element(state)));
+                    if self.hosts.cluster[node].online {
+                        changes.names.extend(names);
+                    } else {
+                        changes.on_offline_nodes.extend(names.into_iter().map(|name| (node, name)));
+                    }
                 }
             }
             changes.old_hosts = Some(old);
         }
         Some(changes)
+    }
+
+    /// Goes back to an earlier index, after its document was rolled back. These elements had changed.
+    pub fn roll_back_to(&mut self, original: &Self, cib: &Cib, touched: &[ElementId]) {
+        (self.watch, self.elements, self.hosts) = (original.watch.clone(), original.elements, Arc::clone(&original.hosts));
+        let states = touched.iter().filter_map(|&id| cib.element(id).ancestry().find(|element| element.name() == "node_state"));
+        for state in BTreeSet::from_iter(states.map(ElementRef::element_id)) {
+            if let Some(node) = self.hosts.with_state(state) {
+                self.records.scan(node, Some(cib.element(state)));
+            }
+        }
     }
 
     fn follow_one(&mut self, cib: &Cib, change: Change, names: &mut Vec<SmolStr>, outdated: &mut Outdated) -> Option<()> {

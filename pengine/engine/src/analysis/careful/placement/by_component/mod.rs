@@ -11,6 +11,8 @@
 //! The decision depends only on the document: a planner that remembers nothing opens all components, and those that are settled add nothing.
 //! Where components may affect each other in another way, the caller plans for all resources at once.
 
+#[cfg(feature = "check")]
+mod admission;
 mod choices;
 mod definitions;
 mod excerpt;
@@ -22,7 +24,9 @@ mod model;
 mod nodes;
 mod part;
 mod records;
+mod simulation;
 mod totals;
+mod trials;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,7 +36,7 @@ use rustc_hash::FxHashMap;
 
 use super::fleet::{Fleet, Partition};
 use super::{placer, primaries, rebalance};
-use crate::analysis::careful::{Decision, FenceReasons};
+use crate::analysis::careful::{Decision, FenceReasons, PlanStep, Policy};
 use crate::cib::Cib;
 use crate::model::{Cluster, NodeId, Settings};
 use crate::schedule::is_divisible;
@@ -43,11 +47,13 @@ use index::Index;
 use model::Model;
 use nodes::{Cast, Excerpt};
 use part::{Part, Prepared};
+use simulation::Simulation;
 use totals::Totals;
+pub(crate) use trials::FleetTrials;
 
 /// What earlier decisions have found out about each component.
 #[derive(Debug, Clone)]
-pub(in crate::analysis::careful) struct FleetPlanner {
+pub(crate) struct FleetPlanner {
     index: Index,
     entries: FxHashMap<Key, Entry>,
     open: BTreeSet<Key>,
@@ -61,6 +67,8 @@ pub(in crate::analysis::careful) struct FleetPlanner {
     checks: BTreeSet<(i64, Key)>,
     /// The time of the last decision.
     now: i64,
+    /// None if it decides for a controller.
+    simulation: Option<Simulation>,
 }
 
 #[derive(Debug, Clone)]
@@ -91,7 +99,7 @@ impl FleetPlanner {
         let open = index.definitions.keys().cloned().chain(names.iter().map(|name| index.definitions.key_of(name))).collect();
         let (entries, mut totals, unchanged, attributes, domains, checks) = <(_, Totals, _, _, _, _)>::default();
         totals.make_room(&index.hosts);
-        Some(Self { index, entries, open, unchanged, totals, attributes, domains, checks, now: settings.now })
+        Some(Self { index, entries, open, unchanged, totals, attributes, domains, checks, now: settings.now, simulation: None })
     }
 
     fn follow(&mut self, cib: &mut Cib, settings: &Settings) -> Option<()> {
@@ -103,6 +111,13 @@ impl FleetPlanner {
             concerned.push(self.index.definitions.key_of(&name));
             // The name may have been the key of a component that is gone.
             concerned.extend(self.entries.contains_key(&name).then_some(name));
+        }
+        // An offline node is probed for nothing, so it makes no difference whether a resource was known to be stopped there.
+        for (node, name) in changes.on_offline_nodes {
+            let key = self.index.definitions.key_of(&name);
+            let had_nothing = |entry: &Entry| entry.settled.is_some() && entry.model.cast.special.binary_search(&node).is_err();
+            let has_record = self.index.records.of(&name).iter().any(|record| record.node == node);
+            concerned.extend((has_record || !self.entries.get(&key).is_some_and(had_nothing)).then_some(key));
         }
         if let Some(old) = changes.old_hosts {
             self.totals.make_room(&self.index.hosts);
@@ -156,12 +171,16 @@ impl FleetPlanner {
                 self.checks.remove(&(at, key.clone()));
             }
         }
+        if let Some(simulation) = &mut self.simulation {
+            simulation.opened.insert(key.clone());
+        }
         self.open.insert(key);
     }
 
-    /// None if this decision needs a plan for all resources.
-    pub fn decide(&mut self, cib: &Cib, settings: &Settings, fence_reasons: FenceReasons) -> Option<Decision> {
-        treats_components_apart(&self.index.hosts.cluster).then_some(())?;
+    /// The decisions for the open components. None if a plan for all resources is needed.
+    fn parts(&mut self, cib: &Cib, settings: &Settings) -> Option<Vec<(Vec<Key>, Part)>> {
+        let cluster = &self.index.hosts.cluster;
+        (treats_components_apart(cluster) && (self.simulation.is_some() || cluster.counts_capacities())).then_some(())?;
         // Nothing is taken for unchanged after a decision that ends early.
         let mut guesses = std::mem::take(&mut self.unchanged);
         for key in Vec::from_iter(self.open.iter().filter(|key| !guesses.contains_key(*key)).cloned()) {
@@ -194,7 +213,12 @@ impl FleetPlanner {
         let timeless = parts.iter().filter(|(_, part)| is_timeless(part)).flat_map(|(keys, _)| keys);
         let lasting = timeless.filter(|key| self.open.contains(*key) && !reads_time(key));
         self.unchanged = lasting.filter_map(|key| guesses.remove_entry(key)).collect();
+        Some(parts)
+    }
 
+    /// None if this decision needs a plan for all resources.
+    pub fn decide(&mut self, cib: &Cib, settings: &Settings, fence_reasons: FenceReasons) -> Option<Decision> {
+        let parts = self.parts(cib, settings)?;
         let with_steps = parts.iter().filter(|(_, part)| merge::has_steps(part)).flat_map(|(keys, _)| keys);
         let pieces = with_steps.flat_map(|key| self.index.definitions.get(key).pieces.clone());
         let scope = excerpt::copy(cib, &[], &Vec::from_iter(self.index.definitions.shared.iter().copied().chain(pieces)), &[]);
@@ -222,7 +246,7 @@ impl FleetPlanner {
         let mut cast = Cast::of(index, cib, &definition)?;
         loop {
             let excerpt = Excerpt::of(index, cib, settings, &[(key, &cast)], &[]);
-            let schedule = excerpt.prepare();
+            let schedule = excerpt.prepare(self.policy());
             is_divisible(&schedule.run.cluster, &schedule.run.diagnostics).then_some(())?;
             // This ends at once or after one more round, because the need depends only on the configuration.
             let needed = needed_spares(&schedule.run.cluster);
@@ -232,7 +256,7 @@ impl FleetPlanner {
             }
             let fleet = Fleet::of(&schedule.run);
             let model = Model::of(&schedule, &fleet, &excerpt, cast, &index.hosts, &mut self.attributes)?;
-            let prepared = Prepared { excerpt: &excerpt, schedule: &schedule, fleet: &fleet, hosts: &index.hosts };
+            let prepared = Prepared { excerpt: &excerpt, schedule: &schedule, fleet: &fleet, planner: self };
             guesses.insert(key.clone(), guess(&prepared, &model).map(Arc::new));
             self.totals.count(&model, 1);
             self.entries.insert(key.clone(), Entry { model: model.into(), settled: None });
@@ -262,16 +286,16 @@ impl FleetPlanner {
         }
         for (at, component) in components.iter().enumerate().filter(|(at, _)| !linked.contains(at)) {
             let (key, _, placed) = *component;
-            let part = match guesses.get(key).and_then(Option::as_deref).filter(|(choices, _)| *choices == placed.choices) {
-                Some((_, part)) => part.clone(),
-                None => {
-                    let part = self.plan_together(cib, settings, &[*component], None)?;
-                    guesses
-                        .entry(key.clone())
-                        .and_modify(|known| *known = Some(Arc::new((placed.choices.clone(), part.clone()))));
-                    part
-                }
+            let known = guesses.get_mut(key).and_then(Option::take).filter(|known| known.0 == placed.choices);
+            let known = match known {
+                Some(known) => known,
+                None => Arc::new((placed.choices.clone(), self.plan_together(cib, settings, &[*component], None)?)),
             };
+            // There may be a probe for each node, and their results change the component at once.
+            if let Some(kept) = guesses.get_mut(key).filter(|_| !known.1.decision.plan.steps.iter().any(PlanStep::is_probe)) {
+                *kept = Some(Arc::clone(&known));
+            }
+            let (_, part) = Arc::unwrap_or_clone(known);
             parts.push((vec![at], part));
         }
         parts.sort_by_key(|(group, part)| (Reverse(part.priority), group[0]));
@@ -295,9 +319,8 @@ impl FleetPlanner {
         let choices = BTreeMap::from_iter(members.iter().flat_map(|&(_, model, placed)| by_name(model, &placed.choices)));
         let chosen = Vec::from_iter(choices.values().flat_map(|choice| choice.nodes()));
         let excerpt = Excerpt::of(&self.index, cib, settings, &casts, &chosen);
-        let schedule = excerpt.prepare();
-        let prepared =
-            Prepared { excerpt: &excerpt, schedule: &schedule, fleet: &Fleet::of(&schedule.run), hosts: &self.index.hosts };
+        let schedule = excerpt.prepare(self.policy());
+        let prepared = Prepared { excerpt: &excerpt, schedule: &schedule, fleet: &Fleet::of(&schedule.run), planner: self };
         prepared.plan(&choices, placement.map(|placement| &placement.free[..]))
     }
 
@@ -319,7 +342,7 @@ impl FleetPlanner {
         if leaving.is_empty() && self.index.hosts.unclean.is_empty() {
             return Decision::default();
         }
-        Decision::of(&Excerpt::of(&self.index, cib, settings, &[], &leaving).prepare(), fence_reasons)
+        Decision::of(&Excerpt::of(&self.index, cib, settings, &[], &leaving).prepare(Policy::Careful), fence_reasons)
     }
 }
 
@@ -327,7 +350,6 @@ impl FleetPlanner {
 fn treats_components_apart(cluster: &Cluster) -> bool {
     let options = &cluster.options;
     cluster.has_quorum
-        && cluster.counts_capacities()
         && !options.stop_all_resources
         && options.priority_fencing_delay_ms == 0
         && is_divisible(cluster, &[])

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::definitions::{Definition, Key};
 use super::excerpt::copy;
 use super::index::Index;
+use crate::analysis::careful::Policy;
 use crate::cib::{Cib, ElementId, ElementRef};
 use crate::model::{Beyond, NodeId, Precautions, Settings};
 use crate::read::history::known::AGENT;
@@ -131,11 +132,22 @@ impl Excerpt {
         }
     }
 
+    /// The same with a change of its resources and constraints.
+    pub fn edited(mut self, edit: impl FnOnce(&mut Cib)) -> Self {
+        edit(&mut self.cib);
+        self
+    }
+
+    #[cfg(feature = "check")]
+    pub fn cib(&self) -> &Cib {
+        &self.cib
+    }
+
     /// The scheduler's run on it, with the precautions that come before the placer.
-    pub fn prepare(&self) -> Schedule<'_> {
+    pub fn prepare(&self, policy: Policy) -> Schedule<'_> {
         let precautions = Precautions { beyond: Some(self.beyond), ..Precautions::default() };
         let schedule = Snapshot::read_with(&self.cib, &self.settings, precautions).schedule();
-        schedule.prepared().unwrap_or(schedule)
+        if policy == Policy::Careful { schedule.prepared().unwrap_or(schedule) } else { schedule }
     }
 
     /// The number in the whole cluster of one of its nodes.

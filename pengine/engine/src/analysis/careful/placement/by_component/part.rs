@@ -2,15 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use std::sync::Arc;
+
 use smol_str::SmolStr;
 
 use super::super::fleet::{Amounts, Fleet, UnitKind};
 use super::super::ledger::Ledger;
+use super::FleetPlanner;
 use super::choices::Choice;
-use super::hosts::{Hosts, has_same_state};
+use super::hosts::has_same_state;
 use super::model::name_of;
 use super::nodes::Excerpt;
-use crate::analysis::careful::{Decision, Verb};
+use crate::analysis::careful::{ClusterRound, Decision, Policy, Round, Verb};
 use crate::cib::Score;
 use crate::model::{NodeId, ResourceId, SchedulerState, is_usable};
 use crate::schedule::{Schedule, unsettled};
@@ -29,6 +32,8 @@ pub(super) struct Part {
     /// The nodes that can't shut down, because something can't stop there.
     pub held_nodes: Vec<String>,
     pub priority: i32,
+    /// Only a planner for simulations has this, and its decision has no steps.
+    pub round: Option<Arc<ClusterRound>>,
 }
 
 /// The scheduler's run on an excerpt, before the placer has its say.
@@ -36,13 +41,16 @@ pub(super) struct Prepared<'p> {
     pub excerpt: &'p Excerpt,
     pub schedule: &'p Schedule<'p>,
     pub fleet: &'p Fleet<'p>,
-    pub hosts: &'p Hosts,
+    pub planner: &'p FleetPlanner,
 }
 
 impl Prepared<'_> {
     /// `choices` are by the names of the units. `free` is what the nodes have left in the end, if an arrival may have to wait for room.
     /// None if the result may depend on other components.
     pub fn plan(&self, choices: &BTreeMap<&str, &Choice>, free: Option<&[Amounts]>) -> Option<Part> {
+        if self.planner.policy() == Policy::Pacemaker {
+            return self.part(self.schedule, Vec::new());
+        }
         let ledger = self.ledger(choices)?;
         let placed = self.schedule.carry_out(&ledger);
         let blocked = placed.as_ref().unwrap_or(self.schedule).blocked_units(&ledger);
@@ -87,7 +95,7 @@ impl Prepared<'_> {
     fn needs_of_others(&self, ledger: &Ledger<'_>, free: &[Amounts]) -> Vec<(NodeId, &str, i64)> {
         let mut found = Vec::new();
         for (at, &name) in self.fleet.capacities.iter().enumerate() {
-            let Some(outer_at) = self.hosts.capacities.iter().position(|known| known == name) else { continue };
+            let Some(outer_at) = self.planner.index.hosts.capacities.iter().position(|known| known == name) else { continue };
             for node in self.fleet.cluster.nodes.ids() {
                 found.push((node, name, ledger.free(node)[at] - free[self.excerpt.outer(node).index()][outer_at]));
             }
@@ -98,12 +106,25 @@ impl Prepared<'_> {
     fn part(&self, schedule: &Schedule<'_>, blocked: Vec<usize>) -> Option<Part> {
         let cluster = &schedule.run.cluster;
         // A failure can fence a node, or put it into standby.
-        let has_same_nodes =
-            cluster.nodes.iter().all(|(id, node)| has_same_state(node, &self.hosts.cluster[self.excerpt.outer(id)]));
+        let has_same_nodes = cluster
+            .nodes
+            .iter()
+            .all(|(id, node)| has_same_state(node, &self.planner.index.hosts.cluster[self.excerpt.outer(id)]));
         if !has_same_nodes || !schedule.selection.swapping.is_empty() || self.depends_on_others(&schedule.run) {
             return None;
         }
-        let decision = Decision { is_provisional: schedule.takes_first_step(), ..Decision::of(schedule, |_| BTreeMap::new()) };
+        let is_own = self.planner.policy() == Policy::Careful;
+        let (mut decision, mut round) = (Decision { next_check: schedule.next_check(), ..Decision::default() }, None);
+        if self.planner.simulation.is_some() {
+            decision.assignments = if is_own { schedule.assignment_changes() } else { Vec::new() };
+            round = Some(Arc::new((
+                cluster.clone(),
+                Round { assignments: decision.assignments.clone(), ..Round::of(schedule, is_own) },
+            )));
+        } else {
+            decision = Decision::of(schedule, |_| BTreeMap::new());
+        }
+        decision.is_provisional = schedule.takes_first_step();
         let shuts_down = |name: &str| decision.plan.steps_of(Verb::Shutdown).any(|step| step.node() == Some(name));
         let leaving = cluster.nodes.iter().map(|(_, node)| node).filter(|node| node.is_online_clean() && node.shutting_down);
         let (has_waiting_instances, has_agent_calls) = (schedule.has_waiting_instances(), schedule.has_agent_calls());
@@ -119,6 +140,7 @@ impl Prepared<'_> {
             held_nodes: leaving.filter(|node| !shuts_down(&node.name)).map(|node| node.name.clone()).collect(),
             priority: cluster.top.iter().map(|&top| cluster[top].priority).max().unwrap_or(0),
             decision,
+            round,
         })
     }
 
