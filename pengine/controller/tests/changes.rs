@@ -344,3 +344,18 @@ fn a_refresh_keeps_the_history_of_a_node_that_is_to_be_fenced() {
     let problems: Vec<String> = world.cluster.status().problems.iter().map(ToString::to_string).collect();
     assert!(problems.iter().any(|text| text.starts_with("the state of web on b is unknown")), "{problems:#?}");
 }
+
+#[test]
+fn a_command_takes_no_id_that_is_in_use() {
+    let taken = ["vm-meta_attributes", "nodes-1", "a-instance_attributes", "cli-prefer-vm"];
+    let mut world = World::running(three().resource(vm("vm")).resources(taken.map(vm)));
+    for change in [Change::standby("a", true), Change::move_to("vm", "c"), Change::stop("vm")] {
+        world.change(change);
+    }
+    assert_eq!(world.machines.nodes_of("vm"), NOTHING);
+    let configuration = world.cluster.cib().section("configuration").unwrap();
+    for id in taken {
+        let users = configuration.descendants().filter(|part| part.id() == Some(id));
+        assert_eq!(users.map(|part| part.name()).collect::<Vec<_>>(), ["primitive"], "{id}");
+    }
+}

@@ -67,7 +67,7 @@ fn a_follower_that_is_restored_from_time_to_time_agrees_with_its_leader() {
         if round % 7 == 0 {
             follower = Controller::restore(&follower.save(), now).unwrap();
         }
-        now = now + secs(1);
+        now += secs(1);
     }
     assert!(starts > 30, "{starts}");
     assert_eq!(follower.cib().to_xml(), leader.cib().to_xml());

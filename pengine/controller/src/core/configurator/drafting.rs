@@ -80,6 +80,23 @@ fn add_names_of_command<'c>(command: &'c Change, names: &mut Vec<&'c str>) -> bo
     }
 }
 
+/// Whether the ids of all new elements are made here. Those that a caller has chosen are never changed.
+fn makes_ids(change: &ConfigurationChange) -> bool {
+    match change {
+        ConfigurationChange::Command(command) | ConfigurationChange::AgentCommand(command) => !brings_elements(command),
+        ConfigurationChange::Move(..) | ConfigurationChange::Agent(_) | ConfigurationChange::StartState { .. } => true,
+        ConfigurationChange::Patch { .. } | ConfigurationChange::ReconcileNodes => false,
+    }
+}
+
+fn brings_elements(command: &Change) -> bool {
+    match command {
+        Change::Cib(_) => true,
+        Change::Several { changes, .. } => changes.iter().any(brings_elements),
+        Change::Node { .. } | Change::Resource { .. } | Change::Ticket { .. } => false,
+    }
+}
+
 /// Makes a change in a copy of `before`, and returns the corrections.
 fn make_in(
     context: &Context,
@@ -104,6 +121,9 @@ fn make_in(
         if let ConfigurationChange::Agent(request) = &part.change {
             configure_for_agent(context, cib, request)?;
         }
+    }
+    if makes_ids(change) {
+        cib.rename_new_duplicates(before);
     }
     keep_masked_secrets(before, cib)?;
     check_configuration(before, cib, context.now.epoch_s)?;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::careful::{Plan, PlanStep, StepWork, Verb, lasting_failure};
-use pengine::record::{has_failed_stop, remembers_failures};
+use pengine::record::{has_failed_stop, is_instance, remembers_failures};
 
 use super::Executor;
 use crate::core::attributes::{INFINITY, number, transient_attributes};
@@ -13,14 +13,39 @@ use crate::core::operation::REPORTED_FAILURE;
 use crate::core::{CallEnd, CallResult, Digests, Operation, StateChange};
 use crate::rejection::Rejection;
 
+/// The reason of a failure that another program has reported.
+const REPORTED: &str = "somebody has reported a failure";
+
+/// Whether the scheduler takes the success of an operation as proof that the instance is healthy.
+pub(super) fn hides_earlier_failure(operation: &Operation) -> bool {
+    operation.is_reload() || matches!(operation.action.as_str(), "start" | "migrate_from" | "promote" | "demote")
+}
+
 impl Executor {
     /// Records a failure that no monitor has found (EXEC-13).
     pub fn fail_resource(&mut self, context: &mut Context, resource: &str, node: &str) -> Result<(), Rejection> {
-        if !self.fail_active_instance(context, resource, node, "somebody has reported a failure".to_owned()) {
+        // The success of an operation that is under way would count as the recovery, so the failure is recorded after its result.
+        let is_meant = |operation: &&Operation| {
+            operation.node == node && is_instance(&operation.resource, resource) && hides_earlier_failure(operation)
+        };
+        if let Some(operation) = context.commands.operations().find(is_meant) {
+            self.waiting_failures.insert((operation.resource.clone(), node.to_owned()));
+            return Ok(());
+        }
+        if !self.fail_active_instance(context, resource, node, REPORTED.to_owned()) {
             return Err(Rejection::NothingToFail { resource: resource.to_owned(), node: node.to_owned() });
         }
         context.request_decision(&format!("a client reported that {resource} has failed on {node}"));
         Ok(())
+    }
+
+    /// Records the failure that was reported for an instance during the operation whose result was just recorded. A failed operation
+    /// has led to a recovery already.
+    pub(super) fn record_waiting_failure(&mut self, context: &mut Context, resource: &str, node: &str, has_succeeded: bool) {
+        let was_reported = self.waiting_failures.remove(&(resource.to_owned(), node.to_owned()));
+        if was_reported && has_succeeded && self.fail_active_instance(context, resource, node, REPORTED.to_owned()) {
+            context.request_decision(&format!("a client reported that {resource} has failed on {node}"));
+        }
     }
 
     /// Forgets failures because a transition requests it. If there were any, it requests a new decision, because the resource

@@ -57,6 +57,7 @@ impl Admission {
     pub fn check(&self, before: &Cib, after: &Cib, settings: &Settings) -> Result<(), Shortage> {
         let (new, old) = (Audit::begin(after, settings), std::cell::LazyCell::new(|| Audit::begin(before, settings)));
         let mut missing = new.missing_in(&new.cib, true);
+        let is_complete = *self != Self::Fits && new.is_complete();
         if !missing.is_empty() {
             let known = old.missing_in(&old.cib, true);
             missing.retain(|service, count| known.get(service) < Some(count));
@@ -66,8 +67,8 @@ impl Admission {
         }
         for scenario in self.losses(&new) {
             // Among equal priorities, a harmless change may shift the loss to another service. So only the sum counts.
-            let missing = new.missing_after(&scenario);
-            if !missing.is_empty() && missing.values().sum::<usize>() > old.missing_after(&scenario).values().sum() {
+            let missing = new.missing_after(&scenario, is_complete);
+            if !missing.is_empty() && missing.values().sum::<usize>() > old.missing_after(&scenario, false).values().sum() {
                 return Err(Shortage { scenario: Some(scenario), missing });
             }
         }
@@ -78,8 +79,11 @@ impl Admission {
     #[must_use]
     pub fn shortages(&self, cib: &Cib, settings: &Settings) -> Vec<Shortage> {
         let audit = Audit::begin(cib, settings);
-        let all =
-            self.losses(&audit).into_iter().map(|loss| Shortage { missing: audit.missing_after(&loss), scenario: Some(loss) });
+        let is_complete = audit.is_complete();
+        let all = self
+            .losses(&audit)
+            .into_iter()
+            .map(|loss| Shortage { missing: audit.missing_after(&loss, is_complete), scenario: Some(loss) });
         all.filter(|shortage| !shortage.missing.is_empty()).collect()
     }
 
@@ -95,7 +99,14 @@ impl Admission {
 }
 
 impl Audit {
-    fn missing_after(&self, scenario: &Scenario) -> Missing {
+    /// `is_complete`: nothing lacks room before the scenario.
+    fn missing_after(&self, scenario: &Scenario, is_complete: bool) -> Missing {
+        // Only whole plans tell which missing instances count, but most losses leave none.
+        let report =
+            is_complete.then(|| self.simulate_by_component(scenario)).flatten().map(|end| self.report_of(scenario, &end));
+        if report.is_some_and(|report| !report.has_losses() && report.reduced.is_empty()) {
+            return Missing::new();
+        }
         self.simulate_and(scenario, |cib, aftermath| {
             let report = self.report_of(scenario, &aftermath);
             let mut missing = self.missing_in(cib, false);
@@ -104,6 +115,10 @@ impl Audit {
             }
             missing
         })
+    }
+
+    fn is_complete(&self) -> bool {
+        self.missing_in(&self.cib, false).is_empty()
     }
 
     /// The instances that lack room in a stable state. After a loss, a clone need not have more replicas than nodes are left for it.

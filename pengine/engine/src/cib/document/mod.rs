@@ -9,6 +9,7 @@ mod patch;
 #[cfg(feature = "check")]
 mod piece_index;
 mod time_zone;
+mod unique_ids;
 
 use std::cmp::Ordering;
 use std::hash::BuildHasher;

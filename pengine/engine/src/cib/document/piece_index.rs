@@ -10,6 +10,7 @@ use smallvec::SmallVec;
 use smol_str::SmolStr;
 
 use super::patch::{Patch, is_list_of_pieces, pieces, sections};
+use super::unique_ids::own_id;
 use super::{Cib, configuration};
 use crate::base::limits::Limits;
 use crate::cib::{ConfiguredResource, ElementId, ElementRef, Tree, makes_node, names_in, parse_integer, write_xml};
@@ -164,7 +165,8 @@ impl PieceIndex {
             return None;
         }
         let mut ids = FxHashSet::default();
-        configuration(after.root()).filter_map(own_id).all(|id| ids.insert(id)).then_some(())?;
+        let is_free = |id: &str| !self.has(id) || in_part.contains(id);
+        configuration(after.root()).filter_map(own_id).all(|id| is_free(id) && ids.insert(id)).then_some(())?;
         // The other sections are small, so they have the other half of the limit.
         let nodes = cib.section("nodes").map_or(0, |nodes| nodes.children().count());
         let instances = size.instances.saturating_add(size.open_clones.saturating_mul(nodes + 1));
@@ -241,11 +243,6 @@ fn is_instance_count(pair: ElementRef<'_>) -> bool {
 /// Whether an element neither stands for another one nor adds a node.
 fn is_self_contained(element: ElementRef<'_>) -> bool {
     element.attr("id-ref").is_none() && !makes_node(element)
-}
-
-/// The id of an element, unless that names another one or a node.
-fn own_id(element: ElementRef<'_>) -> Option<&str> {
-    element.id().filter(|_| !matches!(element.name(), "node" | "resource_ref" | "obj_ref" | "role"))
 }
 
 pub(super) fn ids_in(piece: ElementRef<'_>) -> impl Iterator<Item = &str> {

@@ -91,8 +91,26 @@ fn is_waiting(ledger: &Ledger<'_>, instance: usize) -> bool {
 /// The instances that lack a node or a part. By claim, they go by priority, then by how many replicas their unit has. The rest of the
 /// order puts those first that are hard to place.
 pub(super) fn waiting(ledger: &Ledger<'_>, by_claim: bool) -> Vec<usize> {
+    waiting_of(ledger, 0..ledger.fleet.units.len(), by_claim)
+}
+
+/// Gives the waiting instances of some units free room, in the way that [`place`] tries first. Returns whether all have found some.
+#[cfg(feature = "check")]
+pub(super) fn fill_free_room(
+    ledger: &mut Ledger<'_>,
+    units: impl Iterator<Item = usize>,
+    is_open: impl Fn(NodeId) -> bool,
+) -> bool {
+    for instance in waiting_of(ledger, units, true) {
+        let Some(node) = best_node(ledger, instance, Filling::of(ledger.fleet), &is_open) else { return false };
+        ledger.put(instance, Some(node));
+    }
+    true
+}
+
+fn waiting_of(ledger: &Ledger<'_>, units: impl Iterator<Item = usize>, by_claim: bool) -> Vec<usize> {
     let mut found = Vec::new();
-    for (at, unit) in ledger.fleet.units.iter().enumerate() {
+    for (at, unit) in units.map(|at| (at, &ledger.fleet.units[at])) {
         let (waiting, placed): (Vec<usize>, Vec<usize>) = ledger.of_unit(at).partition(|&instance| is_waiting(ledger, instance));
         for (index, instance) in waiting.into_iter().enumerate() {
             let choices = ledger.fleet.nodes.iter().filter(|&&node| ledger.fits(instance, node, &[])).take(2).count();

@@ -15,7 +15,7 @@ use super::nodes::{Cast, Excerpt};
 use crate::analysis::careful::Policy;
 use crate::analysis::fence_devices::CALLER_DEVICE;
 use crate::cib::{Cib, Patch};
-use crate::model::{Cluster, Settings};
+use crate::model::{Cluster, NodeId, Settings};
 use crate::schedule::is_divisible;
 
 impl FleetPlanner {
@@ -102,8 +102,7 @@ impl FleetPlanner {
         online > Cluster::usual_quorum(cluster.nodes.len()) && has_caller && cluster.options.fencing_enabled
     }
 
-    /// Each instance of a lost node takes room on one other node. So if each has as many nodes to go to as there are such instances, all
-    /// find one, in whichever order and wherever the placer puts them.
+    /// Whether the instances of each node find free room on the others.
     fn survives_each_loss(&self, old: &[&Key], model: &Model, choices: &[Choice]) -> bool {
         let nothing = Key::default();
         let (mut components, mut all_choices) = (vec![(&nothing, model)], vec![choices]);
@@ -124,20 +123,30 @@ impl FleetPlanner {
             for &instance in &guests {
                 ledger.put(instance, None);
             }
-            let has_choice = |&instance: &usize| {
-                let mut others = fleet.nodes.iter().filter(|&&node| node != lost && ledger.fits(instance, node, &[]));
-                ledger.unit(instance).kind != UnitKind::Reserved && others.nth(guests.len() - 1).is_some()
-            };
-            // A partner that moves, too, would close a whole domain, and not one node.
-            let has_partner = |&instance: &usize| {
-                let partners = &ledger.unit(instance).partners;
-                partners.iter().any(|partner| guests.iter().any(|&other| ledger.get(other).unit == partner.unit))
-            };
-            if !guests.iter().all(has_choice) || guests.iter().any(has_partner) {
+            let units = Vec::from_iter(guests.iter().map(|&instance| ledger.get(instance).unit));
+            let are_movable = units.iter().all(|&unit| fleet.units[unit].kind != UnitKind::Reserved);
+            if !(are_movable
+                && (have_ample_room(&ledger, &guests, lost)
+                    || placer::fill_free_room(&mut ledger, units.into_iter(), |node| node != lost)))
+            {
                 return false;
             }
             ledger.undo(mark);
         }
         true
     }
+}
+
+/// Each instance of a lost node takes room on one other node. So if each has as many nodes to go to as there are such instances, all
+/// find one, in whichever order and wherever the placer puts them. That is much cheaper to see than the best node for each.
+fn have_ample_room(ledger: &Ledger<'_>, guests: &[usize], lost: NodeId) -> bool {
+    let has_choice = |&instance: &usize| {
+        let mut others = ledger.fleet.nodes.iter().filter(|&&node| node != lost && ledger.fits(instance, node, &[]));
+        others.nth(guests.len() - 1).is_some()
+    };
+    // A partner that moves, too, would close a whole domain, and not one node.
+    let has_partner = |&instance: &usize| {
+        ledger.unit(instance).partners.iter().any(|partner| guests.iter().any(|&other| ledger.get(other).unit == partner.unit))
+    };
+    guests.iter().all(has_choice) && !guests.iter().any(has_partner)
 }

@@ -152,7 +152,7 @@ impl Prepared<'_> {
         let mut others =
             cluster.resources.iter().filter(|(_, at)| at.is_primitive() && at.managed && !placed.contains(at.xml_id.as_str()));
         others.any(|(leaf, resource)| {
-            let Some(node) = resource.assigned else { return run.is_crowded_out(leaf) };
+            let Some(node) = resource.assigned else { return run.is_crowded_out(leaf) && !follows_stopped_member(run, leaf) };
             let (stays, top) = (resource.active_on == [node], &cluster[cluster.top_of(leaf)]);
             if let Some(clone) = top.clone_config() {
                 let is_everywhere = self.excerpt.spares.is_empty() && clone.max as usize >= cluster.nodes.len() && !top.unique;
@@ -167,6 +167,15 @@ impl Prepared<'_> {
             !stays && cluster.competes(leaf) || has_tie && !(stays && score > Some(Score::ZERO))
         })
     }
+}
+
+/// Whether an earlier member of a primitive's group has no node, and no room could give it one.
+fn follows_stopped_member(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
+    let Some(group) = run[leaf].parent.filter(|&group| run[group].group().is_some_and(|group| group.collocated)) else {
+        return false;
+    };
+    let mut earlier = run[group].children.iter().take_while(|&&member| member != leaf);
+    earlier.any(|&member| run[member].managed && run[member].assigned.is_none() && !run.is_crowded_out(member))
 }
 
 impl Schedule<'_> {
