@@ -1,7 +1,7 @@
 //! Limits what each event costs in a fleet, by counting the work that grows with it.
 
 use pengine::Passes;
-use pengine::config::{Config, Fencing, Resource, secs};
+use pengine::config::{Config, Fencing, Node, Resource, secs};
 use pengine_controller::{Change, Event};
 use pengine_test_world::World;
 use pengine_testing::sample;
@@ -85,4 +85,25 @@ fn an_explanation_during_a_failover_reads_the_histories_only_a_few_times() {
     let passes = Passes::take().read_histories.div_ceil(HOSTS * vms);
     assert!(answer.contains("has to wait until host0 is fenced"), "{answer}");
     assert_eq!(passes, 8);
+}
+
+#[test]
+fn questions_about_a_fleet_with_capacities_read_only_what_is_not_healthy() {
+    let (hosts, vms) = (Vec::from_iter((0..HOSTS).map(|number| format!("host{number}"))), 200);
+    let nodes = hosts.iter().map(|name| Node::new(name).capacity("memory", 26));
+    let config = Config::builder().nodes(nodes).fencing(Fencing::ByCaller);
+    let config = config.resources((0..vms).map(|number| vm(number).needs("memory", 1)));
+    let mut world = World::new(&config.build().unwrap());
+    world.after(Event::members(&hosts, true));
+    world.change(Change::update(Config::builder().resource(vm(vms).needs("memory", 2))));
+    Passes::take();
+    let status = world.cluster.status();
+    let [problem] = &status.problems[..] else { panic!("{:?}", status.problems) };
+    let answer = world.cluster.explain("vm0").unwrap().to_text();
+    let read = Passes::take().read_histories;
+    assert!(read < HOSTS * vms / 2, "{read} histories were read");
+    assert_eq!(status.resources.iter().filter(|resource| resource.instances.len() == 1).count(), vms);
+    assert!(status.nodes.iter().all(|node| (node.capacities["memory"].total, node.capacities["memory"].used) == (26, 25)));
+    assert!(problem.cause.as_ref().unwrap().contains("uses 1, and 22 more use some"), "{problem:?}");
+    assert!(answer.starts_with("vm0 is started on host0, and stays there"), "{answer}");
 }

@@ -128,7 +128,7 @@ fn a_failure_that_is_reported_while_a_vm_arrives_is_not_lost() {
     let report = |world: &mut World| {
         world.cluster.apply(world.now, Change::standby("b", true)).unwrap();
         let arrival = world.until("receive vm1 on a from b");
-        world.cluster.handle(world.now, Event::Failed { resource: "vm1".to_owned(), node: "a".to_owned() });
+        world.cluster.handle(world.now, Event::Failed { resource: "vm1".to_owned(), node: "a".to_owned() }).unwrap();
         world.finish(&arrival);
         world.settle().into_iter().filter(|work| work.ends_with("vm1 on a")).collect()
     };

@@ -21,7 +21,9 @@ fn crowded() -> World {
     let config = Config::builder().nodes(nodes).fencing(Fencing::ByCaller).resources(vms).build().unwrap();
     assert_eq!(config.warnings(), []);
     let mut world = World::new(&config);
-    assert_eq!(world.after(Event::members(["a", "b"], true)), ["start big on a", "start small on b"]);
+    let mut work = world.after(Event::members(["a", "b"], true));
+    work.sort();
+    assert_eq!(work, ["start big on a", "start small on b"]);
     world
 }
 

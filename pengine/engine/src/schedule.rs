@@ -18,7 +18,6 @@ use crate::plan::{actions_without_node, collective, configuration_changes, node_
 use crate::read::{constraints, resources, status};
 use crate::transition::{self, DotOptions, Transition};
 pub(crate) use configuration::Configuration;
-#[cfg(feature = "check")]
 pub(crate) use partial::pieces_apart_from;
 pub(crate) use partial::{
     Baseline, ComponentId, Components, Excerpt, Missing, SECTIONS, Surroundings, TRIES, is_divisible, names, unsettled,

@@ -36,7 +36,7 @@ pub(super) struct Outline {
 impl Outline {
     pub(super) fn of(cib: &Cib) -> Self {
         let settings = Settings { now: real_now(), ..Settings::default() };
-        let view = ConfigurationView::of(cib, &settings);
+        let view = ConfigurationView::of(&cib.without(|element| element.name() == "lrm"), &settings);
         let has_loads =
             resources_share_capacity(cib) && cib.section("status").is_some_and(|status| status.child("node_state").is_some());
         let tops = cib.section("resources").into_iter().flat_map(ElementRef::children).filter_map(ElementRef::id);

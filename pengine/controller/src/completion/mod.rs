@@ -93,8 +93,12 @@ impl Expectation {
     /// Judges a cluster that has nothing left to do. The CIB needs only the configuration.
     #[must_use]
     pub fn judge(&self, after: &Observation, cib: &Cib, settings: &Settings) -> Judgement {
-        let view = ConfigurationView::of(cib, settings);
-        let blame = Blame::of(self, &after.status, &view);
+        self.judge_with(after, cib, &ConfigurationView::of(cib, settings))
+    }
+
+    /// The same for a caller that has read the configuration.
+    pub(crate) fn judge_with(&self, after: &Observation, cib: &Cib, view: &ConfigurationView) -> Judgement {
+        let blame = Blame::of(self, &after.status, view);
         let is_new = |failure: &&Failure| {
             !self.old_failures.contains(failure) && blame.concerns(&failure.resource) && self.may_have_caused(failure)
         };
@@ -105,7 +109,7 @@ impl Expectation {
         }
         let blame = &blame;
         let weighing = |weight| after.verdict.issues().iter().filter(move |issue| blame.weight(issue) == Some(weight)).cloned();
-        let goals = Goals { cib, view: &view, before: &self.before.status, after, disconnected: self.disconnected(after) };
+        let goals = Goals { cib, view, before: &self.before.status, after, disconnected: self.disconnected(after) };
         // What was on a lost node before says less about this change than its own goal does.
         let is_on_lost_node = |issue: &Issue| matches!(issue.shortfall(), Some(Shortfall { wanted: Wanted::Recovery(_), .. }));
         let (on_lost_nodes, others): (Vec<Issue>, Vec<Issue>) = weighing(Weight::Miss).partition(is_on_lost_node);

@@ -2,6 +2,7 @@
 
 use pengine::audit::{Shortage, Verdict, audit};
 use pengine::explain::{Diagnosis, Tool, diagnose_with};
+use pengine::{Cib, uncounted};
 
 use super::{Controller, Error, Loss};
 
@@ -15,9 +16,20 @@ impl Controller {
     pub fn explain(&self, resource: &str) -> Result<Diagnosis, Error> {
         self.state.check_resource(resource)?;
         let core = &self.state.core;
-        let mut diagnosis =
-            diagnose_with(core.planner(), self.cib(), &core.engine_settings(), resource, None).map_err(Error::refused)?;
-        diagnosis.tool = Tool::Library;
+        let diagnose = |cib: &Cib| -> Result<Diagnosis, Error> {
+            let mut diagnosis =
+                diagnose_with(core.planner(), cib, &core.engine_settings(), resource, None).map_err(Error::refused)?;
+            diagnosis.tool = Tool::Library;
+            Ok(diagnosis)
+        };
+        // Advice for a resource that lacks room needs the real capacities, and the resources that could make way.
+        let triage = core.overview().triage(&[resource]).filter(|triage| triage.named_are_settled);
+        let of_part = triage.map(|triage| diagnose(&triage.doubtful)).transpose()?;
+        let is_complete = |found: &Diagnosis| {
+            !found.explanation.active_on.is_empty() && found.explanation.change.is_some() && found.hints.is_empty()
+        };
+        let Some(diagnosis) = of_part.filter(is_complete) else { return diagnose(self.cib()) };
+        debug_assert_eq!(diagnosis.planned, uncounted(|| diagnose(self.cib()))?.planned);
         Ok(diagnosis)
     }
 

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use pengine::careful::Triage;
 use pengine::config::CALLER_DEVICE;
 use pengine::report::document::{ClusterStatus, Role};
-use pengine::{Load, NodeState};
+use pengine::{Load, NodeState, uncounted};
 use serde::{Deserialize, Serialize};
 
-use super::{Controller, Problem};
+use super::{Controller, Problem, ProblemKind};
 use crate::core::{Core, base_name};
 
 /// The state of a cluster. Until the controller has probed a resource, it takes it for stopped.
@@ -124,7 +125,7 @@ impl Status {
 }
 
 impl Controller {
-    /// The state of the cluster. This reads all of it, so don't call it for each job.
+    /// The state of the cluster. This lists all of it, so don't call it for each job.
     #[must_use]
     pub fn status(&self) -> Status {
         Status::of(&self.state.core)
@@ -133,7 +134,34 @@ impl Controller {
 
 impl Status {
     pub(super) fn of(core: &Core) -> Self {
-        let (verdict, reading) = core.overview().verdict_with_reading();
+        let triage = core.overview().triage(&[]);
+        let status = Self::with(core, triage.as_ref());
+        if cfg!(debug_assertions) && triage.is_some() {
+            debug_assert_eq!(
+                status.clone().without_causes_of_outages(),
+                uncounted(|| Self::with(core, None)).without_causes_of_outages()
+            );
+        }
+        status
+    }
+
+    /// The same without the causes of outages. Which lack of room they name first depends on the order in which the scheduler places.
+    fn without_causes_of_outages(mut self) -> Self {
+        for problem in self.problems.iter_mut().filter(|problem| problem.kind == ProblemKind::Down) {
+            problem.cause = None;
+        }
+        self
+    }
+
+    fn with(core: &Core, triage: Option<&Triage>) -> Self {
+        let (verdict, mut reading) = core.overview().verdict_on(triage);
+        let mut resources: BTreeMap<&str, Vec<Instance>> = BTreeMap::new();
+        if let Some(triage) = triage {
+            triage.complete(&mut reading.utilization);
+            let instance =
+                |(node, promoted): (&str, bool)| Instance { node: node.to_owned(), promoted, failed: false, unknown: false };
+            resources.extend(triage.healthy().map(|found| (found.name.as_str(), triage.places(found).map(instance).collect())));
+        }
         let status = core.overview().status_without_text(&reading.status);
         let node = |node: pengine_control::NodeStatus| {
             let state = match (core.is_online(&node.name), node.unclean) {
@@ -145,7 +173,6 @@ impl Status {
             let capacities = loads.map(|(name, &Load { total, used })| (name.clone(), Capacity { total, used })).collect();
             NodeStatus { name: node.name, state, standby: node.standby, maintenance: node.maintenance, capacities }
         };
-        let mut resources: BTreeMap<&str, Vec<Instance>> = BTreeMap::new();
         for resource in status.resources.iter().filter(|resource| resource.id != CALLER_DEVICE) {
             let (promoted, failed) = (resource.role == Role::Promoted.as_str(), resource.failed);
             let unknown = status.is_unknown(resource);

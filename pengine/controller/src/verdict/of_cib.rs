@@ -156,7 +156,7 @@ fn unfenceable_nodes(cib: &Cib, settings: &Settings) -> Option<Issue> {
     // Reading the devices applies all location constraints, and an embedder fences each node itself.
     let mut resources = cib.resources().into_iter().flat_map(ElementRef::descendants);
     resources.find(|&at| ConfiguredResource::of(at).is_fence_device() && at.id() != Some(CALLER_DEVICE))?;
-    let setup = FenceSetup::read(cib, settings);
+    let setup = FenceSetup::of_devices(cib, settings);
     let nodes: Vec<String> = setup.unfenceable_nodes().map(str::to_owned).collect();
     let devices: Vec<String> = setup.disabled_devices().map(str::to_owned).collect();
     let node = nodes.first()?.clone();

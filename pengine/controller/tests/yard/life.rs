@@ -8,7 +8,7 @@ use pengine::Settings;
 use pengine::audit::{Audit, Premises, Scenario};
 use pengine::config::{Config, Fencing, secs};
 use pengine::transition::Work;
-use pengine_controller::{Change, Controller, Outcome, Status};
+use pengine_controller::{Change, Controller, Outcome, ProblemKind, Status};
 use pengine_testing::sample;
 
 use super::judge::Judge;
@@ -216,8 +216,14 @@ impl Life {
                 .map(|at| format!("{} {:?} is {:?}", at.name, status.running_on(&at.name), self.sim.places(&at.name)))
                 .collect::<Vec<_>>()
         };
-        let mut found = Vec::new();
-        found.extend(differences(&self.sim.controller.status()).first().map(|text| ("status is wrong", text.clone())));
+        let (status, mut found) = (self.sim.controller.status(), Vec::new());
+        found.extend(differences(&status).first().map(|text| ("status is wrong", text.clone())));
+        // Some host is always online, so the absence of the others is never the whole cause.
+        let is_of_host = |part: &str| part.contains(" offline") || part.contains(" in standby");
+        for problem in status.problems.iter().filter(|problem| problem.kind == ProblemKind::Down) {
+            let cause = problem.cause.clone().filter(|cause| cause.split("; ").all(is_of_host));
+            found.extend(cause.map(|cause| ("a cause is missing", format!("{}: {cause}", problem.text))));
+        }
         if let Some(status) = self.predicted.take() {
             found.push(("(previews)", String::new()));
             // A preview can't know the promotion score of a new database, and says so.

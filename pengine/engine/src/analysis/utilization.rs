@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::careful::Relocation;
 use crate::cib::NameValues;
-use crate::model::amount;
+use crate::model::{Cluster, ResourceId, amount};
 use crate::schedule::Snapshot;
 
 /// The amounts of each node and primitive that has any, by their names.
@@ -43,10 +43,7 @@ impl Snapshot<'_> {
             );
         }
         for (id, resource) in cluster.resources.iter().filter(|(_, resource)| resource.is_primitive()) {
-            let top = &cluster[cluster.top_of(id)];
-            if let Some(config) = top.clone_config() {
-                found.instances.insert(resource.xml_id.clone(), top.meta("clone-max").map(|_| config.max));
-            }
+            found.instances.extend(cluster.wanted_instances(id).map(|count| (resource.xml_id.clone(), count)));
             let target = cluster.migration_target(id);
             let nodes = BTreeSet::from_iter(resource.active_on.iter().chain(&resource.dangling_sources).copied().chain(target));
             if let Some((from, to)) = nodes.iter().copied().find(|&node| Some(node) != target).zip(target) {
@@ -65,6 +62,14 @@ impl Snapshot<'_> {
     }
 }
 
-fn amounts(values: &NameValues) -> impl Iterator<Item = (String, u64)> {
+impl Cluster {
+    /// The entry of a primitive in [`Utilization::instances`], if it has one.
+    pub(crate) fn wanted_instances(&self, leaf: ResourceId) -> Option<Option<u32>> {
+        let top = &self[self.top_of(leaf)];
+        top.clone_config().map(|config| top.meta("clone-max").map(|_| config.max))
+    }
+}
+
+pub(crate) fn amounts(values: &NameValues) -> impl Iterator<Item = (String, u64)> {
     values.iter().map(|(name, value)| (name.to_string(), u64::try_from(amount(value)).unwrap_or(0)))
 }

@@ -36,6 +36,7 @@ pub use configured::ConfiguredResource;
 pub use data_uses::{DataUse, untied_data_uses};
 use datetime::DateTime;
 pub use datetime::{TimeZone, TimeZoneError, format_utc, parse_configured_time, parse_epoch_seconds};
+pub(crate) use document::Occupant;
 #[cfg(feature = "check")]
 pub(crate) use document::parse_document;
 #[cfg(feature = "configure")]

@@ -53,8 +53,9 @@ pub fn difference_hiding(first: &EditableCib, second: &EditableCib, secrets: &Se
 #[must_use]
 pub fn difference_in_settings(first: &EditableCib, second: &EditableCib, secrets: &SecretNames) -> Vec<CommandChange> {
     let [first, second] = [first, second].map(with_sorted_pairs);
-    let mut shown = difference_hiding(&first, &second, secrets);
-    for change in changes(&first, &second, None) {
+    let all = changes(&first, &second, None);
+    let mut shown = if all.is_empty() { Vec::new() } else { difference_hiding(&first, &second, secrets) };
+    for change in all {
         if shown.iter().all(|known| known.element != change.element) {
             shown.push(CommandChange { removed: Vec::new(), added: Vec::new(), ..change });
         }

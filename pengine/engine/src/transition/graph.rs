@@ -208,9 +208,12 @@ impl Details {
     fn of(body: ElementBody<'_>, known: &mut SharedNames) -> Self {
         let ElementBody { resource, attributes, params, downed, maintenance } = body;
         let owned = |(name, value): (&'static str, &str)| (name, SmolStr::new(value));
+        // This list has no spare room, because a plan may have hundreds of thousands of them.
+        let mut shared = Vec::with_capacity(attributes.len());
+        shared.extend(attributes.into_iter().map(|(name, value)| (known.share(&name), value.into())));
         Self {
             resource: resource.map(|resource| resource.into_iter().map(owned).collect()),
-            attributes: attributes.into_iter().map(|(name, value)| (known.share(&name), value.into())).collect(),
+            attributes: shared,
             params: params.into_iter().map(|(name, value)| (name.to_owned(), value.to_owned())).collect(),
             downed: downed.map(|ids| ids.into_iter().map(str::to_owned).collect()),
             maintenance: maintenance.map(|nodes| nodes.into_iter().map(|(id, on)| (id.to_owned(), on)).collect()),

@@ -29,6 +29,8 @@ pub struct AgentCatalog {
     pub(super) folders: AgentFolders,
     language: String,
     answers: RefCell<HashMap<AgentName, Answer>>,
+    /// The providers of each OCF agent that was searched. A large configuration names the same few again and again.
+    providers: RefCell<HashMap<String, Vec<String>>>,
     /// All agents, once a suggestion has needed them.
     all: OnceCell<Vec<AgentName>>,
 }
@@ -62,7 +64,7 @@ impl AgentCatalog {
     }
 
     fn of(folders: AgentFolders, language: String) -> Self {
-        Self { folders, language, answers: RefCell::default(), all: OnceCell::new() }
+        Self { folders, language, answers: RefCell::default(), providers: RefCell::default(), all: OnceCell::new() }
     }
 
     /// The classes that have agents.
@@ -77,9 +79,12 @@ impl AgentCatalog {
 
     /// The providers that have an OCF agent of this name.
     pub fn providers(&self, type_name: &str) -> Vec<String> {
-        let mut providers = self.folders.providers();
-        providers.retain(|provider| self.is_installed(&AgentName::ocf(provider, type_name)));
-        providers
+        let search = || {
+            let mut providers = self.folders.providers();
+            providers.retain(|provider| self.is_installed(&AgentName::ocf(provider, type_name)));
+            providers
+        };
+        self.providers.borrow_mut().entry(type_name.to_owned()).or_insert_with(search).clone()
     }
 
     /// The provider that a short name of an OCF agent means, as crmsh chooses it.

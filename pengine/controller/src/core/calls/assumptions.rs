@@ -41,6 +41,9 @@ fn unless_empty<'n>(names: impl IntoIterator<Item = &'n String>) -> Option<Vec<S
 
 /// What the probes are taken to find, where the cluster can't know.
 fn of_probes(Rehearsed { core, rehearsal, views: [before, _], .. }: &Rehearsed<'_>) -> Vec<Assumption> {
+    if rehearsal.probed.is_empty() {
+        return Vec::new();
+    }
     let failed = failed_primitives(&core.context);
     let is_unmonitored = |id: &str| before.primitives().get(id).is_some_and(|primitive| primitive.instances_in_maintenance > 0);
     let doubtful = rehearsal.probed.iter().filter(|&(place, &runs)| failed.contains(place) || (runs && is_unmonitored(&place.0)));
@@ -61,7 +64,7 @@ fn of_scores(Rehearsed { core, rehearsal, actions, .. }: &Rehearsed<'_>) -> Vec<
     let (before, after) = (&core.context, &rehearsal.core.context);
     let concerned: BTreeSet<&str> = actions.iter().filter_map(|step| step.resource.as_deref()).collect();
     let (mut scores, mut guessed) = (BTreeMap::<&str, Vec<_>>::new(), BTreeSet::new());
-    for instance in after.active_in(after.document.cib()).into_iter().filter(|instance| instance.role > Role::Started) {
+    for instance in after.present_instances_of(&concerned).into_iter().filter(|instance| instance.role > Role::Started) {
         let Some(&primitive) = concerned.get(base_name(&instance.name)) else { continue };
         let name = format!("master-{}", instance.name);
         for node in instance.nodes.into_iter().map(|node| node.name) {

@@ -89,7 +89,7 @@ impl<'c> Rehearsed<'c> {
         let settings = core.context.engine_settings();
         let views = [core, &rehearsal.core].map(|core| ConfigurationView::of(core.document().cib(), &settings));
         let observe =
-            |core: &Core| Observation { status: core.overview().status(), verdict: core.overview().verdict_for(&call.by) };
+            |core: &Core| Observation { status: core.overview().bare_status(), verdict: core.overview().verdict_for(&call.by) };
         let (old, mut new) = (observe(core), observe(&rehearsal.core));
         let is_predictable = adapt_to_rehearsal(&mut new.verdict, &actions);
         Ok(Self { core, changes, calls, rehearsal, returning, actions, views, old, new, is_predictable })
@@ -180,7 +180,7 @@ impl<'c> Rehearsed<'c> {
         }
         let command = aim.command.clone().unwrap_or(Change::Several { changes: self.changes, base: None });
         let expectation = Expectation::new(command, self.old, Some(forecast)).naming(&aim.named);
-        let judgement = expectation.judge(&self.new, self.rehearsal.core.document().cib(), &self.core.context.engine_settings());
+        let judgement = expectation.judge_with(&self.new, self.rehearsal.core.document().cib(), &self.views[1]);
         let miss = judgement.miss.filter(|_| self.is_predictable)?;
         Some(Obstruction::Missed { miss, awaits_score: awaits_promotion_score(&self.new.verdict, &self.actions, &self.views[1]) })
     }

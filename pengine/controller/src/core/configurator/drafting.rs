@@ -45,7 +45,10 @@ pub(in crate::core) fn smallest_draft(
     let (mut names, mut corrections) = (Vec::new(), Vec::new());
     let is_local = std::iter::once(change).chain(merged.iter().map(|part| &part.change)).all(|part| add_names(part, &mut names));
     let make = |before: &Cib, cib: &mut Cib| make_in(context, before, cib, change, merged).map(|made| corrections = made);
-    let Some(mut draft) = is_local.then(|| context.document.draft_of_part(names, make)).flatten() else {
+    // Nothing has to stop for such a patch, and its constraints were checked against the nodes.
+    let lacks_nodes =
+        merged.is_empty() && matches!(change, ConfigurationChange::Patch { patch, is_checked: true } if patch.only_adds());
+    let Some(mut draft) = is_local.then(|| context.document.draft_of_part(&names, lacks_nodes, make)).flatten() else {
         return whole_draft(context, change, merged);
     };
     draft.corrections = corrections;

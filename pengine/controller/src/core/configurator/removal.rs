@@ -388,7 +388,7 @@ fn stop(cib: &mut Cib, primitives: &Ids) -> Result<(), Infallible> {
 fn part_that_stops(context: &Context, primitives: &Ids, draft: &Draft) -> Option<Draft> {
     let sections = context.document.before(draft).root().children_named("configuration").flat_map(ElementRef::children);
     let names = sections.filter(|section| section.name() != "nodes").flat_map(ElementRef::children).filter_map(ElementRef::id);
-    context.document.draft_of_part(names, |_, cib| stop(cib, primitives))
+    context.document.draft_of_part(&Vec::from_iter(names), false, |_, cib| stop(cib, primitives))
 }
 
 fn not_stopped(context: &Context, primitives: &Ids) -> Ids {

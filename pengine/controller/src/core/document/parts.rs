@@ -19,6 +19,9 @@ pub(super) struct Part {
     #[serde(with = "crate::core::saving::cib")]
     before: Cib,
     patch: Patch,
+    /// It has only the nodes that the change names, and changes none.
+    #[serde(default)]
+    lacks_nodes: bool,
 }
 
 impl Draft {
@@ -49,16 +52,20 @@ impl Document {
 
     /// A draft with only the part of the configuration around some names. `change` gets that part, and a copy of it to change. None if
     /// the change fails, or if it has to be made on the whole configuration for another reason.
-    pub(in crate::core) fn draft_of_part<'n, E>(
+    pub(in crate::core) fn draft_of_part<E>(
         &self,
-        names: impl IntoIterator<Item = &'n str>,
+        names: &[&str],
+        lacks_nodes: bool,
         change: impl FnOnce(&Cib, &mut Cib) -> Result<(), E>,
     ) -> Option<Draft> {
         let index = self.pieces()?;
-        let before = index.part(&self.cib, names, Reach::Command);
+        let is_named =
+            |node: ElementRef<'_>| node.attr("uname").is_some_and(|own| names.iter().any(|name| name.eq_ignore_ascii_case(own)));
+        let before =
+            index.part_with_nodes(&self.cib, names.iter().copied(), Reach::Command, |node| !lacks_nodes || is_named(node));
         let draft = self.draft_from(before.clone(), |cib| change(&before, cib)).ok()?;
         let patch = index.patch(&self.cib, [&before, &draft.cib], Reach::Command, MAX_CONFIGURATION_MIB << 20)?;
-        Some(Draft { part: Some(Part { before, patch }), ..draft })
+        Some(Draft { part: Some(Part { before, patch, lacks_nodes }), ..draft })
     }
 
     /// What to compare the document of a draft with.
@@ -70,7 +77,7 @@ impl Document {
     pub(in crate::core) fn whole<'d>(&self, draft: &'d Draft) -> Cow<'d, Draft> {
         let Some(part) = &draft.part else { return Cow::Borrowed(draft) };
         let mut cib = self.cib.without(|element| element.parent().is_some_and(super::is_status));
-        cib.take_settings_of(&draft.cib);
+        cib.take_settings_of(&draft.cib, part.lacks_nodes);
         part.patch.apply(&mut cib);
         Cow::Owned(Draft { cib, part: None, version: draft.version, corrections: draft.corrections.clone() })
     }
@@ -84,7 +91,7 @@ impl Document {
         let expected = cfg!(debug_assertions).then(|| uncounted(|| self.text_on_other_nodes(changed, part)));
         let mut next = changed.clone();
         self.lend_state_attributes(&mut next);
-        let mut copied = self.cib.take_settings_of(&next);
+        let mut copied = self.cib.take_settings_of(&next, part.lacks_nodes);
         match self.pieces.get_mut() {
             Some(Some(index)) => copied += Arc::make_mut(index).apply(&mut self.cib, &part.patch),
             // A restored document has no index yet.

@@ -25,6 +25,9 @@ const MOST_DOUBLINGS_AFTER_START: u32 = 6;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Backoff {
     streaks: BTreeMap<ActionOnNode, Streak>,
+    /// No streak ends before this moment, in milliseconds.
+    #[serde(skip)]
+    all_last_until: u64,
     /// The actions that were planned lately, and never reached.
     unreached: BTreeSet<ActionOnNode>,
     /// Resources whose operations failed lately.
@@ -84,7 +87,7 @@ impl Backoff {
         now_ms: u64,
         longest_ms: u64,
     ) -> Option<Postponement> {
-        self.streaks.retain(|_, streak| streak.lasts(now_ms, longest_ms));
+        self.forget_old_streaks(now_ms, longest_ms);
         if self.streaks.is_empty() {
             self.unreached.clear();
         }
@@ -113,6 +116,15 @@ impl Backoff {
         Some(Postponement { for_ms: until - now_ms, is_new })
     }
 
+    /// After a cold start there is a streak for each probe, so they are searched only when one may have ended.
+    fn forget_old_streaks(&mut self, now_ms: u64, longest_ms: u64) {
+        if now_ms > self.all_last_until {
+            self.streaks.retain(|_, streak| streak.lasts(now_ms, longest_ms));
+            let oldest = self.streaks.values().map(|streak| streak.last_ms).min().unwrap_or(now_ms);
+            self.all_last_until = oldest.min(now_ms) + LASTING_MS;
+        }
+    }
+
     /// A step has ended.
     pub fn step_ended(&mut self, step: &PlanStep, now_ms: u64) {
         if step.verb == Verb::Start {
@@ -138,12 +150,12 @@ impl Backoff {
         if !(self.worked.remove(&(resource.to_owned(), node.to_owned())) && is_recurring) {
             return;
         }
-        let is_own = |action: &ActionOnNode| action.resource == resource && action.node == node;
-        let has_stayed_up = self.streaks.iter().all(|(action, streak)| !is_own(action) || streak.last_ms + LASTING_MS <= now_ms);
-        if has_stayed_up {
-            self.streaks.retain(|action, _| !is_own(action));
+        let with_key = |key: &str| ActionOnNode { node: node.into(), resource: resource.into(), key: key.into() };
+        let own = with_key("")..with_key("\u{10ffff}");
+        if self.streaks.range(own.clone()).all(|(_, streak)| streak.last_ms + LASTING_MS <= now_ms) {
+            self.streaks.extract_if(own.clone(), |_, _| true).for_each(drop);
         }
-        for (_, streak) in self.streaks.iter_mut().filter(|(action, _)| is_own(action)) {
+        for (_, streak) in self.streaks.range_mut(own) {
             streak.times = streak.times.min(WITHOUT_PAUSE + MOST_DOUBLINGS_AFTER_START);
         }
     }

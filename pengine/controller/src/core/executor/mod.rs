@@ -26,7 +26,7 @@ use std::collections::BTreeSet;
 
 use pengine::Planner;
 use pengine::audit::Admission;
-use pengine::careful::{Decider, PlanStep};
+use pengine::careful::{Decider, Doubts, PlanStep, Triage};
 use pengine::cib::Patch;
 use pengine_control::{Happening, TransitionState, TransitionStatus, Version};
 use serde::{Deserialize, Serialize};
@@ -39,7 +39,7 @@ use super::members::restarts::awaited_daemons;
 use super::open_commands::Purpose;
 use super::remotes::reconnection::is_reconnecting;
 use super::shared::TransitionKey;
-use super::{ClusterOption, Operation, Work, WorkerReport};
+use super::{ClusterOption, Operation, Work, WorkerReport, base_name};
 use backoff::Backoff;
 use decision_timer::DecisionTimer;
 use runner::TransitionRunner;
@@ -58,9 +58,9 @@ pub(super) struct Executor {
     /// The last decision has found all resources managed.
     #[serde(skip)]
     manages_all: bool,
-    /// No history ended with a demotion when they were last searched, and none was reported since.
+    /// The only primitives whose histories may end with a demotion. None until all histories have been searched.
     #[serde(skip)]
-    has_no_demotions: bool,
+    demoted: Option<BTreeSet<String>>,
     transitions: Transitions,
     /// Steps may be waiting only because a batch is full.
     #[serde(default)]
@@ -134,7 +134,7 @@ impl Executor {
             decider: Decider::default(),
             settings: pengine::Settings::default(),
             manages_all: false,
-            has_no_demotions: false,
+            demoted: None,
             transitions: Transitions::new(transitions),
             has_full_batch: false,
             timer: DecisionTimer::new(context.now),
@@ -156,7 +156,10 @@ impl Executor {
             ExecutorInput::DecideNotBefore(moment_ms) => self.timer.wait_until(moment_ms),
             ExecutorInput::ForgetRepetitions => self.backoff.reset(),
             ExecutorInput::Report(report) => {
-                self.has_no_demotions &= report.source.operation().is_none_or(|operation| operation.action != "demote");
+                let demotion = report.source.operation().filter(|operation| operation.action == "demote");
+                if let Some((known, demotion)) = self.demoted.as_mut().zip(demotion) {
+                    known.insert(base_name(&demotion.resource).to_owned());
+                }
                 self.handle_report(context, *report);
             }
             ExecutorInput::ActionEnded { place, success } => self.end_action(context, place, success),
@@ -185,6 +188,14 @@ impl Executor {
     pub fn proves_admission(&mut self, context: &mut Context, patch: &Patch, admission: &Admission) -> bool {
         context.refresh_settings(&mut self.settings);
         self.is_settled(context) && context.document.proves_admission(&mut self.decider, &self.settings, patch, admission)
+    }
+
+    /// Sets the healthy resources apart, other than some, if the cluster is planned by component.
+    pub fn triage(&self, context: &Context, resources: &[&str]) -> Option<Triage> {
+        context.unsupported().is_empty().then_some(())?;
+        let hidden = context.shared.attributes.iter().filter(|(_, attribute)| !attribute.hidden.is_empty());
+        let attributes = &Vec::from_iter(hidden.map(|(name, _)| name.as_str()));
+        self.decider.triage(context.document.cib(), &context.engine_settings(), Doubts { resources, attributes })
     }
 
     /// Whether it is known that no resource is unmanaged, in maintenance or blocked.

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use pengine::Snapshot;
+use pengine::careful::Triage;
 use pengine::cib::{UnheededOption, unheeded_options};
 use pengine::wanted::{Circumstances, Hindrance, Shortfall, Wanted};
+use pengine::{Cib, Snapshot, uncounted};
 use pengine_control::{FailedFencing, ProblemKind, TransitionState};
 
 use super::Overview;
@@ -33,12 +34,31 @@ impl Overview<'_> {
     }
 
     pub(crate) fn verdict(&self) -> Verdict {
-        self.verdict_with_reading().0
+        let triage = self.triage(&[]);
+        let verdict = self.verdict_on(triage.as_ref()).0;
+        if cfg!(debug_assertions) && triage.is_some() {
+            // Which lack of room an explanation names first depends on the order in which the scheduler places.
+            let mut both = [verdict.clone(), uncounted(|| self.verdict_on(None)).0];
+            both.iter_mut().for_each(Verdict::hide_explanations);
+            debug_assert_eq!(both[0], both[1]);
+        }
+        verdict
+    }
+
+    /// Sets the healthy resources apart, other than some, if that is possible.
+    pub(crate) fn triage(&self, resources: &[&str]) -> Option<Triage> {
+        self.executor.triage(self.context, resources)
     }
 
     /// The same, and the state as the document has it.
     pub(crate) fn verdict_with_reading(&self) -> (Verdict, Reading) {
-        let (mut verdict, reading) = self.verdict_on_document();
+        self.verdict_on(None)
+    }
+
+    /// The same, but with a triage the state has only the doubtful resources.
+    pub(crate) fn verdict_on(&self, triage: Option<&Triage>) -> (Verdict, Reading) {
+        let (mut verdict, reading) =
+            self.verdict_on_document(triage.map_or(self.context.document.cib(), |triage| &triage.doubtful));
         self.add_node_issues(&mut verdict);
         self.add_repeated_actions(&mut verdict);
         verdict.extend(loops::issues(self.context));
@@ -67,9 +87,8 @@ impl Overview<'_> {
         Circumstances { is_careful: true, is_idle, fencing_fails: self.fencer.has_failures() }
     }
 
-    fn verdict_on_document(&self) -> (Verdict, Reading) {
-        let (cib, settings, unsupported) =
-            (self.context.document.cib(), self.context.engine_settings(), self.context.unsupported());
+    fn verdict_on_document(&self, cib: &Cib) -> (Verdict, Reading) {
+        let (settings, unsupported) = (self.context.engine_settings(), self.context.unsupported());
         let (mut verdict, reading) = if unsupported.is_empty() {
             Verdict::with_reading(cib, &settings, self.circumstances())
         } else {

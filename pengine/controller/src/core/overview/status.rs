@@ -17,6 +17,14 @@ impl Overview<'_> {
         ClusterStatus { text: self.text_of_status(&mut snapshot, "Cluster status"), ..status }
     }
 
+    /// The same without its text.
+    pub(in crate::core) fn bare_status(&self) -> ClusterStatus {
+        let settings = self.context.engine_settings();
+        self.status_without_text(
+            &Snapshot::read_under(self.context.document.cib(), &settings, Policy::Careful).with_all_failures().status(),
+        )
+    }
+
     pub(crate) fn status_without_text(&self, read: &document::ClusterStatus) -> ClusterStatus {
         let mut status = ClusterStatus {
             local_node: self.context.settings.node.clone(),

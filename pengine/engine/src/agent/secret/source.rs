@@ -4,6 +4,8 @@
 
 use std::ops::Range;
 
+use rustc_hash::FxHashSet;
+
 use super::embedded::path_of_url;
 use super::{HIDDEN_VALUE, RECORDED_MARKS, SecretNames};
 
@@ -32,11 +34,14 @@ impl<'t> SourceText<'t> {
         let value = |pair: &Pair<'_>| text.get(pair.value.clone()).unwrap_or_default();
         let marks = pairs.iter().filter(|pair| pair.name == RECORDED_MARKS).map(value);
         let names = marks.fold(SecretNames::default(), SecretNames::with_recorded);
+        // A document has few different names, and the test of each takes a while.
+        let distinct = FxHashSet::from_iter(pairs.iter().map(|pair| if pair.name == "name" { value(pair) } else { pair.name }));
+        let hidden = FxHashSet::from_iter(distinct.into_iter().chain(["name"]).filter(|name| names.hides(name)));
         let mut secrets = Vec::new();
         for tag in pairs.chunk_by(|one, next| one.tag.is_some() && one.tag == next.tag) {
-            let names_secret = tag.iter().any(|pair| pair.name == "name" && names.hides(value(pair)));
+            let names_secret = tag.iter().any(|pair| pair.name == "name" && hidden.contains(value(pair)));
             for pair in tag {
-                if names.hides(pair.name) || names_secret && pair.name == "value" {
+                if hidden.contains(pair.name) || names_secret && pair.name == "value" {
                     secrets.push(pair.value.clone());
                 } else {
                     let (start, places) = (pair.value.start, names.parts_of(pair.name, value(pair)));

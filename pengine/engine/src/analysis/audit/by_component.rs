@@ -45,7 +45,9 @@ impl Audit {
 
     fn run_by_component(&self, scenario: &Scenario, cib: &mut Cib, planner: &mut FleetPlanner) -> Option<Aftermath> {
         let (settings, environment) = (&self.settings, &self.environment);
-        let failures = self.faults.apply(scenario, cib, &self.cluster, settings.now).ok()?;
+        let mut everywhere = Vec::new();
+        let failures = self.faults.apply_locally(scenario, cib, &self.cluster, settings.now, &mut everywhere).ok()?;
+        planner.assume_everywhere(everywhere);
         let conditions =
             Conditions { environment, failures: &failures, real_now: time_of_results(cib, settings, &self.configuration) };
         let mut stable = StableState { locks: environment.locks.clone(), ..StableState::new(End::Settled) };

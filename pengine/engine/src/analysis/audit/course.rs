@@ -8,7 +8,7 @@ use super::premises::{Premises, has_live_state};
 use super::services::{Services, leaves, service_of};
 use super::stability::{End, Observer, run_observed, run_until_stable};
 use crate::actions::digest::{digest_of, parameter_set};
-use crate::analysis::outcome::{Act, Step};
+use crate::analysis::outcome::{Act, State, Step};
 use crate::analysis::simulate::{Event, Injections, ORIGIN, SimulateError, inject};
 use crate::cib::{Cib, ElementRef, is_true};
 use crate::model::{ActionKey, Cluster, Role, Settings};
@@ -66,6 +66,8 @@ pub struct Course {
     pub(crate) unmanaged: BTreeSet<String>,
     pub(crate) swapping: BTreeSet<String>,
     pub(crate) is_settled: bool,
+    /// There was nothing to do, and the quorum has stayed.
+    pub(crate) is_unchanged: bool,
 }
 
 /// Says which actions never end, by their subjects and nodes.
@@ -75,6 +77,8 @@ pub type Hold<'h> = &'h dyn Fn(Act, &str, &str) -> bool;
 #[derive(Debug)]
 pub(crate) struct Start {
     pub cib: Cib,
+    /// The state before the events.
+    pub state: State,
     environment: Environment,
 }
 
@@ -87,7 +91,9 @@ impl Start {
         if is_new {
             events.premises.apply(&mut cib, settings)?;
         }
-        let (mut environment, _) = Environment::of(&cib, settings, &known_facts(&cib, events));
+        let snapshot = Snapshot::read(&cib, settings);
+        let state = State::in_cluster(&cib, &snapshot.run.cluster);
+        let (mut environment, _) = Environment::of_snapshot(snapshot, &known_facts(&cib, events));
         if events.change_state() {
             if is_new {
                 let configuration = Configuration::read(&cib, settings);
@@ -99,7 +105,7 @@ impl Start {
             environment.count_votes(&mut cib);
         }
         add_digests(&mut cib, settings);
-        Ok(Self { cib, environment })
+        Ok(Self { cib, state, environment })
     }
 
     /// What the cluster does from here, and the CIB at the end of that.
@@ -109,6 +115,8 @@ impl Start {
         let Ok((stable, services)) =
             run_observed(&mut cib, settings, &configuration, &self.environment, &events.failures, &mut recorder);
         let (mut places, is_settled) = (services.into_places(), stable.end == End::Settled);
+        let has_same_quorum = cib.root().attr("have-quorum") == self.cib.root().attr("have-quorum");
+        let has_steps = recorder.course.as_ref().is_some_and(|course| !course.steps.is_empty());
         for (service, node, role) in recorder.surplus {
             places.entry(service).or_default().entry(node).or_insert(role);
         }
@@ -116,6 +124,7 @@ impl Start {
             Course {
                 places,
                 is_settled,
+                is_unchanged: is_settled && stable.rounds == 0 && !self.environment.has_pending && has_same_quorum && !has_steps,
                 unfenced: stable.unfenced,
                 swapping: stable.swapping,
                 ..recorder.course.unwrap_or_default()

@@ -38,7 +38,12 @@ pub(super) struct Environment {
 impl Environment {
     /// Also returns what it has assumed.
     pub fn of(cib: &Cib, settings: &Settings, premises: &Premises) -> (Self, Vec<Assumption>) {
-        let mut run = Snapshot::read(cib, settings).run;
+        Self::of_snapshot(Snapshot::read(cib, settings), premises)
+    }
+
+    /// The same for a CIB that was read.
+    pub fn of_snapshot(Snapshot { mut run }: Snapshot<'_>, premises: &Premises) -> (Self, Vec<Assumption>) {
+        let (cib, settings) = (run.cib, run.settings);
         let (agents, of_agents) = Agents::of(&mut run, premises);
         let (locks, caveats) = (agents.locks_in(&run.cluster), below_scheduler(cib, &run.cluster, premises, settings.now));
         let fencing = (!premises.fencing_works).then(|| FenceSetup::after_status(&mut run));

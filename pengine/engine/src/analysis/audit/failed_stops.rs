@@ -30,6 +30,18 @@ impl From<(StableState, Services)> for Aftermath {
     }
 }
 
+impl Aftermath {
+    /// The same without the services that nothing has happened to, so that each report on it costs less. `all` is the stable state.
+    pub fn narrowed(self, all: &Services) -> Self {
+        if self.before.is_some() {
+            return self;
+        }
+        let started = self.stable.started.iter().map(|(service, _)| service.as_str());
+        let before = all.only(all.changed_in(&self.after).chain(started));
+        Self { before: Some(before), ..self }
+    }
+}
+
 /// The failed stops that lead to fencing, by node.
 #[derive(Debug, Default)]
 pub(super) struct FailedStops {
@@ -41,6 +53,8 @@ pub(super) struct FailedStops {
 struct SharedAftermath {
     /// The scenario that stands for all of them.
     example: Scenario,
+    /// It costs the same services as the loss of the node, which is a scenario, too. A remote node is fenced by other means.
+    is_like_loss: bool,
     resources: FxHashSet<String>,
     aftermath: OnceLock<Aftermath>,
 }
@@ -61,6 +75,7 @@ impl FailedStops {
             let service = service_of(&run.cluster, leaf).to_owned();
             let shared = by_node.entry(node.clone()).or_insert_with(|| SharedAftermath {
                 example: Scenario::StopFailure { resource: resource.clone(), service, node },
+                is_like_loss: !run[at].is_remote_kind(),
                 resources: FxHashSet::default(),
                 aftermath: OnceLock::new(),
             });
@@ -69,10 +84,16 @@ impl FailedStops {
         Self { by_node }
     }
 
-    /// Returns what follows if this scenario is such a stop. Simulates it only once for each node.
-    pub fn aftermath(&self, scenario: &Scenario, simulate: impl FnOnce(&Scenario) -> Aftermath) -> Option<&Aftermath> {
-        let Scenario::StopFailure { resource, node, .. } = scenario else { return None };
-        let shared = self.by_node.get(node).filter(|shared| shared.resources.contains(resource))?;
-        Some(shared.aftermath.get_or_init(|| simulate(&shared.example)))
+    /// Returns what follows if this scenario is such a stop, or the loss of a node where one can happen. Simulates that only once.
+    pub fn aftermath(&self, scenario: &Scenario, simulate_loss: impl FnOnce(&Scenario) -> Aftermath) -> Option<&Aftermath> {
+        let (node, shared) = match scenario {
+            Scenario::NodeFailure { node } => (node, self.by_node.get(node).filter(|shared| shared.is_like_loss)?),
+            Scenario::StopFailure { resource, node, .. } => {
+                (node, self.by_node.get(node).filter(|shared| shared.resources.contains(resource))?)
+            }
+            _ => return None,
+        };
+        let loss = Scenario::NodeFailure { node: node.clone() };
+        Some(shared.aftermath.get_or_init(|| simulate_loss(if shared.is_like_loss { &loss } else { &shared.example })))
     }
 }

@@ -66,6 +66,21 @@ impl Faults {
     /// Changes a CIB as if a scenario had begun. `cluster` is the model of the same CIB. Returns the operations that fail from now on, as the
     /// execution of transitions expects them.
     pub fn apply(&self, scenario: &Scenario, cib: &mut Cib, cluster: &Cluster, now: i64) -> Result<Vec<String>, SimulateError> {
+        let mut everywhere = Vec::new();
+        let failures = self.apply_locally(scenario, cib, cluster, now, &mut everywhere)?;
+        set_everywhere(cib, cluster, &everywhere)?;
+        Ok(failures)
+    }
+
+    /// The same, but the attributes that all online nodes have to get are only added to `everywhere`.
+    pub fn apply_locally(
+        &self,
+        scenario: &Scenario,
+        cib: &mut Cib,
+        cluster: &Cluster,
+        now: i64,
+        everywhere: &mut Vec<(String, String)>,
+    ) -> Result<Vec<String>, SimulateError> {
         let mut fail = |leaf: ResourceId, node: &str, fault: Fault| self.record(cib, cluster, (leaf, node), fault, now);
         let of_service = |service: &str| {
             let named = self.tops.get(service).into_iter().flatten().filter_map(|top| cluster.find(top));
@@ -83,7 +98,7 @@ impl Faults {
                         .active_on
                         .iter()
                         .try_for_each(|&host| fail(connection, &cluster[host].name, Fault::Monitor))?;
-                    forbid_starts(cib, cluster, &[connection])?;
+                    everywhere.extend(final_fail_counts(cluster, &[connection]));
                     return Ok(failing_starts(cluster, &[connection]));
                 }
                 None => Injections { node_fail: vec![node.clone()], ..Injections::default() },
@@ -112,7 +127,7 @@ impl Faults {
                 places.iter().try_for_each(|&(leaf, node)| fail(leaf, &cluster[node].name, fault))?;
                 let all: Vec<ResourceId> = places.iter().map(|&(leaf, _)| leaf).collect();
                 if takes_shortcut {
-                    forbid_starts(cib, cluster, &all)?;
+                    everywhere.extend(final_fail_counts(cluster, &all));
                 }
                 return Ok(failing_starts(cluster, &all));
             }
@@ -157,14 +172,20 @@ fn set_standby(cib: &mut Cib, node: &str) -> Result<(), StateError> {
     Ok(())
 }
 
-/// Records on all nodes that starts of these resources failed, so often that the cluster doesn't try again.
-fn forbid_starts(cib: &mut Cib, cluster: &Cluster, leaves: &[ResourceId]) -> Result<(), StateError> {
-    let names = start_names(cluster, leaves);
+/// The attributes which say that starts of these resources failed, so often that the cluster doesn't try again.
+fn final_fail_counts(cluster: &Cluster, leaves: &[ResourceId]) -> impl Iterator<Item = (String, String)> {
+    start_names(cluster, leaves).into_iter().map(|name| (format!("fail-count-{name}#start_0"), "INFINITY".to_owned()))
+}
+
+fn set_everywhere(cib: &mut Cib, cluster: &Cluster, attributes: &[(String, String)]) -> Result<(), StateError> {
+    if attributes.is_empty() {
+        return Ok(());
+    }
     let mut section = StatusSection::new(cib, false);
     for node in online_nodes(cluster) {
         let state = section.node_state(node, None)?;
-        for name in &names {
-            section.set_transient_attribute(state, &format!("fail-count-{name}#start_0"), "INFINITY");
+        for (name, value) in attributes {
+            section.set_transient_attribute(state, name, value);
         }
     }
     section.finish();

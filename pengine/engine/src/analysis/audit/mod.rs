@@ -248,18 +248,12 @@ impl Audit {
             let own = scenario.service().map(|service| self.services.only([service]));
             return ScenarioReport::of(scenario, &stable, [own.as_ref().unwrap_or(&self.services); 2], &self.running);
         }
-        let shared = self.failed_stops.aftermath(scenario, |example| self.simulate_failed_stop(example));
+        let shared = self.failed_stops.aftermath(scenario, |example| self.simulate(example).narrowed(&self.services));
         shared.map_or_else(|| self.report_of(scenario, &self.simulate(scenario)), |shared| self.report_of(scenario, shared))
     }
 
     fn report_of(&self, scenario: &Scenario, Aftermath { stable, before, after }: &Aftermath) -> ScenarioReport {
         ScenarioReport::of(scenario, stable, [before.as_ref().unwrap_or(&self.services), after], &self.running)
-    }
-
-    /// A failed stop that gets its node fenced costs the same services as the loss of that node, which is cheaper to plan.
-    fn simulate_failed_stop(&self, example: &Scenario) -> Aftermath {
-        let loss = example.failed_place().map(|(_, node)| Scenario::NodeFailure { node: node.to_owned() });
-        loss.and_then(|loss| self.simulate_by_component(&loss)).unwrap_or_else(|| self.simulate_whole(example))
     }
 
     /// Tries a scenario with as few resources as possible.

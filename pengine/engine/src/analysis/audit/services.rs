@@ -97,6 +97,11 @@ impl Services {
         some
     }
 
+    /// The services that have other places in a later state.
+    pub fn changed_in<'s>(&'s self, later: &'s Self) -> impl Iterator<Item = &'s str> {
+        self.places.iter().filter(|&(name, places)| later.places.get(name) != Some(places)).map(|(name, _)| name.as_str())
+    }
+
     /// Whether any primary needs a majority of the nodes.
     pub fn need_votes(&self, cluster: &Cluster) -> bool {
         self.promotable.iter().any(|service| Voters::of(cluster, service).is_some())

@@ -96,8 +96,11 @@ impl Situation {
         let events = Events { premises: changed.premises.clone(), takes_state_as_it_is: true, ..events.clone() };
         let start = Start::of(changed.cib.clone(), &changed.settings, &events)?;
         let (course, end) = start.run(&changed.settings, &events, None);
-        let after = State::of(&end, &changed.settings).knowing_off(&events.injections.node_fail);
-        let outcome = Outcome::between(&State::of(&self.cib, &self.settings), &after, &course.steps);
+        // Each state costs a reading of the whole document, and the start has made one.
+        let is_at_rest = course.is_unchanged && !events.change_state();
+        let after = if is_at_rest { start.state.clone() } else { State::of(&end, &changed.settings) };
+        let before = if std::ptr::eq(self, changed) { start.state } else { State::of(&self.cib, &self.settings) };
+        let outcome = Outcome::between(&before, &after.knowing_off(&events.injections.node_fail), &course.steps);
         Ok(Prediction {
             outcome: Outcome { is_unstable: !course.is_settled, swapping: course.swapping.into_iter().collect(), ..outcome },
             steps: course.steps,

@@ -81,6 +81,13 @@ impl Schedule<'_> {
         self.selection.swapping = swapping;
     }
 
+    /// Whether an arrival may have to wait: something leaves a node, or is probed.
+    pub(super) fn may_have_waits(&self) -> bool {
+        let has = |is_meant: fn(ActionKey) -> bool| self.selection.chosen.iter().any(|&action| is_meant(self.run[action].key));
+        has(|key| matches!(key.task, Task::Start | Task::MigrateTo))
+            && (has(|key| key == ActionKey::probe()) || !self.hosts().is_empty())
+    }
+
     /// The primitives whose live migrations can't all wait for room, because they need each other's nodes.
     pub(super) fn swapping(&self) -> BTreeSet<ResourceId> {
         let migrations = self.selection.chosen.iter().filter(|&&action| self.run[action].task == Task::MigrateTo);

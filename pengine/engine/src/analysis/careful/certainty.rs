@@ -8,12 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Task};
 use crate::schedule::Schedule;
 
-/// A probe that waits for nothing, so that waiting for it closes no loop.
+/// A probe or an arrival of a primitive.
 #[derive(Debug, Clone, Copy)]
-struct Probe {
-    action: ActionId,
-    leaf: ResourceId,
-    node: NodeId,
+pub(super) struct ActionOnNode {
+    pub action: ActionId,
+    pub leaf: ResourceId,
+    pub node: NodeId,
 }
 
 impl Schedule<'_> {
@@ -26,21 +26,17 @@ impl Schedule<'_> {
         if run.own_scores.is_none() {
             return waits;
         }
-        let mut probes: BTreeMap<NodeId, Vec<Probe>> = BTreeMap::new();
+        let mut probes: BTreeMap<NodeId, Vec<ActionOnNode>> = BTreeMap::new();
         for probe in self.selection.chosen.iter().filter_map(|&action| self.free_probe(action)) {
             probes.entry(probe.node).or_default().push(probe);
         }
-        let mut unknown = probes.clone();
-        for (&node, probes) in &mut unknown {
-            probes.retain(|probe| self.may_be_found(probe.leaf, node));
+        let mut unknown: BTreeMap<NodeId, Vec<ActionOnNode>> = BTreeMap::new();
+        for probe in self.probes_of_uncounted() {
+            unknown.entry(probe.node).or_default().push(probe);
         }
         let short =
             BTreeSet::from_iter(unknown.iter().filter(|&(&node, probes)| self.may_be_short(node, probes)).map(|(&node, _)| node));
-        for &action in self.selection.chosen.iter().filter(|&&action| !run[action].pseudo && !probes.is_empty()) {
-            let Some(leaf) = run[action].resource.filter(|_| matches!(run[action].task, Task::Start | Task::MigrateTo)) else {
-                continue;
-            };
-            let Some(node) = cluster[leaf].assigned.filter(|node| !cluster[leaf].active_on.contains(node)) else { continue };
+        for ActionOnNode { action, leaf, node } in self.arrivals_on_new_nodes().filter(|_| !probes.is_empty()) {
             let mut awaited = Vec::new();
             if short.contains(&node) && cluster.needs(leaf).next().is_some() {
                 awaited.extend(unknown.get(&node).into_iter().flatten().map(|probe| probe.action));
@@ -67,10 +63,27 @@ impl Schedule<'_> {
         waits
     }
 
-    fn free_probe(&self, action: ActionId) -> Option<Probe> {
+    /// The starts and migrations that bring a primitive to a node where it isn't active.
+    pub(super) fn arrivals_on_new_nodes(&self) -> impl Iterator<Item = ActionOnNode> {
+        self.selection.chosen.iter().filter_map(|&action| {
+            let planned = &self.run[action];
+            let leaf = planned.resource.filter(|_| !planned.pseudo && matches!(planned.task, Task::Start | Task::MigrateTo))?;
+            let node = self.run[leaf].assigned.filter(|node| !self.run[leaf].active_on.contains(node))?;
+            Some(ActionOnNode { action, leaf, node })
+        })
+    }
+
+    /// The probes that may find room taken which the plan counts as free.
+    pub(super) fn probes_of_uncounted(&self) -> impl Iterator<Item = ActionOnNode> {
+        let probes = self.selection.chosen.iter().filter_map(|&action| self.free_probe(action));
+        probes.filter(|probe| self.may_be_found(probe.leaf, probe.node))
+    }
+
+    /// A probe that waits for nothing, so that waiting for it closes no loop.
+    fn free_probe(&self, action: ActionId) -> Option<ActionOnNode> {
         let probe = Some(&self.run[action]).filter(|probe| probe.key == ActionKey::once(Task::Monitor) && !probe.pseudo)?;
         let (leaf, node) = (probe.resource?, probe.node?);
-        (self.run.cluster.competes(leaf) && self.selection.triggers(action).next().is_none()).then_some(Probe {
+        (self.run.cluster.competes(leaf) && self.selection.triggers(action).next().is_none()).then_some(ActionOnNode {
             action,
             leaf,
             node,
@@ -87,7 +100,7 @@ impl Schedule<'_> {
     }
 
     /// Whether a node would lack room if all these probes found their primitives.
-    fn may_be_short(&self, node: NodeId, probes: &[Probe]) -> bool {
+    fn may_be_short(&self, node: NodeId, probes: &[ActionOnNode]) -> bool {
         let mut sums: BTreeMap<&str, i64> = BTreeMap::new();
         for (name, need) in probes.iter().flat_map(|probe| self.run.cluster.needs(probe.leaf)) {
             *sums.entry(name).or_default() += need;

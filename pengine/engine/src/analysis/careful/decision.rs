@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::placement::FleetPlanner;
+use super::placement::{Doubts, FleetPlanner, Triage};
 use super::{AssignmentChange, Plan, Policy, StepWork, decide};
 #[cfg(feature = "check")]
 use crate::analysis::audit::Admission;
@@ -125,6 +125,11 @@ impl Decider {
         let Some(fleet) = &mut self.fleet else { return false };
         fleet.decide(cib, settings, |_| BTreeMap::new()).is_some_and(|decision| decision.plan.steps.is_empty())
             && fleet.has_room_after(cib, settings, patch, loses_host)
+    }
+
+    /// Sets the healthy resources of its document apart. None unless it plans by component.
+    pub fn triage(&self, cib: &Cib, settings: &Settings, doubts: Doubts<'_>) -> Option<Triage> {
+        resources_share_capacity(cib).then(|| FleetPlanner::triage(self.fleet.as_ref(), cib, settings, doubts)).flatten()
     }
 
     /// What it knows of Pacemaker's last plan.

@@ -38,7 +38,10 @@ pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed
 pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
-pub use placement::{AssignmentChange, AvoidableLoss, MAKE_ROOM, PREEMPTION, Relocation, UnawaitedStart, notification_list};
+pub use placement::{
+    AssignmentChange, AvoidableLoss, Doubts, HealthyPrimitive, MAKE_ROOM, PREEMPTION, Relocation, Triage, UnawaitedStart,
+    notification_list,
+};
 pub(crate) use placement::{FleetPlanner, FleetTrials};
 pub use plan::{Inputs, Plan, Precedence};
 pub use removed_order::stop_order;
@@ -48,7 +51,7 @@ pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
 pub use crate::model::{ASSIGNED, AWAITS_TRIAL, MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
-use crate::model::{BanReason, Cluster, PinReason, Precautions, Settings};
+use crate::model::{BanReason, Cluster, PinReason, Precautions, Settings, Task};
 use crate::schedule::{Schedule, Snapshot, schedule, schedule_stored};
 
 /// Whose decisions are wanted.
@@ -196,7 +199,8 @@ impl<'c> Schedule<'c> {
     /// The decision without the demotions of primaries that should stay. None if there are none.
     fn with_kept_primaries(&self) -> Option<Self> {
         self.run.cluster.resources.iter().find(|(_, resource)| resource.promotable)?;
-        let (cluster, plan) = (&self.run.cluster, self.all_steps());
+        let demotes = self.selection.chosen.iter().any(|&action| self.run[action].task == Task::Demote);
+        let (cluster, plan) = (&self.run.cluster, if demotes { self.all_steps() } else { Plan::default() });
         let (passed_over, still_demoted) = failed_promotions::nodes_to_pass_over(self, &plan);
         let mut demoted = plan.places_of(Verb::Demote);
         demoted.retain(|primitive, _| !passed_over.contains_key(primitive) || still_demoted.contains_key(primitive));

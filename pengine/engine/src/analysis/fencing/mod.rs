@@ -20,7 +20,7 @@ pub(crate) use levels::Levels;
 pub(crate) use levels::level_devices;
 pub use race::{RACE_DELAY_MS, Race};
 pub use release::{ReleaseStage, stop_timeout_ms};
-use rustc_hash::FxBuildHasher;
+use rustc_hash::{FxBuildHasher, FxHashSet};
 pub use targets::{Delay, DeviceUse};
 #[cfg(feature = "check")]
 pub(crate) use targets::{by_node, listed_nodes};
@@ -30,11 +30,12 @@ pub use watchdog::{UselessWatchdogs, WATCHDOG_AGENT, WATCHDOG_DEVICE, WatchdogOb
 use super::fence_devices::enabled_fence_devices;
 use crate::actions::unfencing_devices;
 use crate::agent::{Need, has_need};
-use crate::cib::{Cib, NoQuorumPolicy, Score};
+use crate::cib::{Cib, ConfiguredResource, ElementRef, NoQuorumPolicy, Score, makes_node};
 use crate::model::{Cluster, NodeId, NodeTable, ResourceId, SchedulerState, Settings};
 use crate::place;
+use crate::read::history::matching::base_name;
 use crate::read::{constraints, resources};
-use crate::schedule::Snapshot;
+use crate::schedule::{Snapshot, pieces_apart_from};
 
 /// The means of fencing that a configuration has.
 #[derive(Debug)]
@@ -74,6 +75,20 @@ impl FenceSetup {
     #[must_use]
     pub fn read(cib: &Cib, settings: &Settings) -> Self {
         Self::after_status(&mut Snapshot::read(cib, settings).run)
+    }
+
+    /// The same without reading the resources that have nothing to do with a device. So it knows no delays that priorities lead to.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_devices(cib: &Cib, settings: &Settings) -> Self {
+        let is_device = |at: ElementRef<'_>| at.name() == "primitive" && ConfiguredResource::of(at).is_fence_device();
+        let stays = |piece: ElementRef<'_>| piece.descendants().any(|at| is_device(at) || makes_node(at));
+        let Some(others) = pieces_apart_from(cib, &[], stays) else { return Self::read(cib, settings) };
+        let histories = FxHashSet::from_iter(others.iter().flat_map(|piece| piece.descendants()).filter_map(ElementRef::id));
+        let others = FxHashSet::from_iter(others.into_iter().map(ElementRef::element_id));
+        let is_of_other =
+            |at: ElementRef<'_>| at.name() == "lrm_resource" && at.id().is_some_and(|id| histories.contains(base_name(id)));
+        Self::read(&cib.without(|at| others.contains(&at.element_id()) || is_of_other(at)), settings)
     }
 
     /// The same for a run that has only read the status. Its scores and bans are of no use afterwards.

@@ -36,6 +36,8 @@ impl ReplicaIssue {
         for &clone in cluster.top.iter().filter(|&&top| cluster[top].is_clone() && cluster[top].managed) {
             found.extend(Self::of(run, clone));
         }
+        // The order of the scheduler depends on the room that the nodes have.
+        found.sort_by(|one, other| one.resource.cmp(&other.resource));
         found
     }
 

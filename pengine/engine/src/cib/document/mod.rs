@@ -13,10 +13,11 @@ mod unique_ids;
 
 use std::cmp::Ordering;
 use std::hash::BuildHasher;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use roxmltree::{Document, ParsingOptions};
 use rustc_hash::{FxBuildHasher, FxHashMap};
+use smol_str::SmolStr;
 
 use super::storable::with_repaired_status;
 use super::upgrade::{Schema, upgrade};
@@ -47,6 +48,16 @@ pub struct Cib {
     catalog: HistoryCatalog,
     /// The offset from UTC of the time that a user asks about, in seconds.
     pub(super) given_offset: Option<i64>,
+    /// In an excerpt whose nodes offer only the room that other resources leave: these resources, by the names of the nodes.
+    pub(crate) occupants: Option<Arc<FxHashMap<String, Vec<Occupant>>>>,
+}
+
+/// A primitive that takes some of a capacity.
+#[derive(Debug, Clone)]
+pub(crate) struct Occupant {
+    pub primitive: SmolStr,
+    pub capacity: SmolStr,
+    pub amount: u64,
 }
 
 /// Parses an XML text that has no document type declaration.
@@ -99,9 +110,9 @@ pub(super) fn check_root(root: ElementRef<'_>) -> Result<Schema, CibError> {
 impl Cib {
     /// Makes this a copy of another CIB. The memory is used again, which is much faster than new memory.
     pub(crate) fn copy_from(&mut self, source: &Self) {
-        let Self { tree, root, notes, upgraded_from, sections, ids, catalog, given_offset } = source;
+        let Self { tree, root, notes, upgraded_from, sections, ids, catalog, given_offset, occupants } = source;
         self.catalog.clone_from(catalog);
-        self.given_offset = *given_offset;
+        (self.given_offset, self.occupants) = (*given_offset, occupants.clone());
         self.upgraded_from.clone_from(upgraded_from);
         self.tree.clone_from(tree);
         self.root = *root;
@@ -133,7 +144,7 @@ impl Cib {
     pub(crate) fn of_tree(tree: Tree, root: ElementId) -> Self {
         let sections = Sections::of(tree.get(root));
         let (notes, ids, catalog) = Default::default();
-        Self { tree, root, notes, upgraded_from: None, sections, ids, catalog, given_offset: None }
+        Self { tree, root, notes, upgraded_from: None, sections, ids, catalog, given_offset: None, occupants: None }
     }
 
     /// The tree, and its root.

@@ -53,6 +53,12 @@ impl Patch {
         self.removed.iter().chain(&self.ids).map(String::as_str)
     }
 
+    /// Whether it leaves all present pieces as they are.
+    #[must_use]
+    pub fn only_adds(&self) -> bool {
+        self.removed.is_empty()
+    }
+
     /// Applies it to a document without an index, such as a part.
     pub fn apply(&self, cib: &mut Cib) {
         let by_id = pieces(cib).filter_map(|piece| Some((piece.id()?.to_owned(), piece.element_id())));
@@ -93,13 +99,13 @@ impl Patch {
 }
 
 impl Cib {
-    /// Takes over all of another document but its pieces and its status section. Both must have the same sections. Returns how many
-    /// elements were copied.
+    /// Takes over all of another document but its pieces and its status section. Both must have the same sections. With
+    /// `keeps_nodes`, the nodes stay, too. Returns how many elements were copied.
     #[doc(hidden)]
-    pub fn take_settings_of(&mut self, other: &Self) -> usize {
+    pub fn take_settings_of(&mut self, other: &Self, keeps_nodes: bool) -> usize {
         let treatment = |element: ElementRef<'_>| match element.ancestry().count() {
             2 if element.name() == "status" => Treatment::Keep,
-            3 if is_list_of_pieces(element) => Treatment::Keep,
+            3 if is_list_of_pieces(element) || keeps_nodes && element.name() == "nodes" => Treatment::Keep,
             2 | 3 => Treatment::Descend,
             _ => Treatment::Compare,
         };

@@ -90,7 +90,8 @@ impl PieceIndex {
     }
 
     /// The same with only some nodes.
-    pub(crate) fn part_with_nodes<'n>(
+    #[must_use]
+    pub fn part_with_nodes<'n>(
         &self,
         cib: &Cib,
         names: impl IntoIterator<Item = &'n str>,

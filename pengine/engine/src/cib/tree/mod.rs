@@ -382,12 +382,23 @@ impl Tree {
         source: ElementRef<'_>,
         is_left_out: impl Fn(ElementRef<'_>) -> bool,
     ) -> (Self, ElementId) {
-        let mut tree = Self { names: source.tree.names.clone(), ..Self::default() };
+        let mut tree = Self::with_names_of(source.tree);
         let root = tree.copy_one_with_same_names(None, source);
         tree.copy_content(root, source, is_left_out, Self::copy_one_with_same_names);
         tree.copy_comments_before(source, root);
         passes::count(|passes| passes.copied_elements += tree.len());
         (tree, root)
+    }
+
+    /// An empty tree that knows the names of another one, so that copies from there need not look them up.
+    pub(crate) fn with_names_of(other: &Self) -> Self {
+        Self { names: other.names.clone(), ..Self::default() }
+    }
+
+    /// Like [`Tree::add_copy`], from the tree that this one has its names from.
+    pub(crate) fn add_copy_with_same_names(&mut self, parent: ElementId, source: ElementRef<'_>) {
+        let top = self.copy_one_with_same_names(Some(parent), source);
+        self.copy_content(top, source, |_| false, Self::copy_one_with_same_names);
     }
 
     fn copy_content(
@@ -414,7 +425,7 @@ impl Tree {
     }
 
     /// Like [`Tree::copy_one`], from a tree whose names have the same numbers.
-    fn copy_one_with_same_names(&mut self, parent: Option<ElementId>, source: ElementRef<'_>) -> ElementId {
+    pub(crate) fn copy_one_with_same_names(&mut self, parent: Option<ElementId>, source: ElementRef<'_>) -> ElementId {
         let id = self.new_element(source.data().name, parent);
         let start = self.attributes.len();
         for &attribute in source.list() {

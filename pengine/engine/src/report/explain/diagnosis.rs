@@ -1,7 +1,8 @@
 //! Shows the short answer: the main cause in one sentence, and what helps.
 
 use crate::analysis::explain::{
-    ActionNote, Answer, Caveats, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, NodeVerdict, Observation, Obstacle, Wait,
+    ActionNote, Answer, Caveats, Chain, Diagnosis, Fact, Hint, MainCause, NodeObstacle, NodeVerdict, Observation, Obstacle, Tool,
+    Wait,
 };
 use crate::cib::Score;
 use crate::model::PrintedKey;
@@ -133,7 +134,10 @@ impl Diagnosis {
         let has_idle_setting = self.hints.iter().any(|hint| matches!(&*hint.code, "misplaced-setting" | "dangling-reference"));
         let with_change =
             !has_remedy && !is_held && !has_idle_setting && (self.explanation.change.is_some() || self.hints.is_empty());
-        passages.extend(self.explanation.details(Detail { with_causes: !is_general && !is_explained, with_change }, caveats));
+        passages.extend(self.explanation.details(
+            Detail { with_causes: !is_general && !is_explained, with_change, with_commands: self.tool != Tool::Library },
+            caveats,
+        ));
         let companions = self.companions.iter().map(|other| {
             format!(
                 "{} (it is connected to {} through the colocation {})",

@@ -21,6 +21,8 @@ use super::words::{change_text, condition_text, contribution_text, names_text, p
 pub(super) struct Detail {
     pub with_causes: bool,
     pub with_change: bool,
+    /// The reader has a command line.
+    pub with_commands: bool,
 }
 
 impl Explanation {
@@ -30,13 +32,19 @@ impl Explanation {
         let caveats = Caveats { doubts: &Doubts::new(), troubles: &Troubles::default(), waits: &[] };
         let mut passages = vec![Passage::new(PassageKind::Sentence, self.headline(true, caveats))];
         passages.extend(
-            self.details(Detail { with_causes: true, with_change: true }, caveats).into_iter().map(|(_, passage)| passage),
+            self.details(Detail { with_causes: true, with_change: true, with_commands: true }, caveats)
+                .into_iter()
+                .map(|(_, passage)| passage),
         );
         text_of(page_of(&passages))
     }
 
     /// All but the first line.
-    pub(super) fn details(&self, Detail { with_causes, with_change }: Detail, caveats: Caveats<'_>) -> Vec<(Topic, Passage)> {
+    pub(super) fn details(
+        &self,
+        Detail { with_causes, with_change, with_commands }: Detail,
+        caveats: Caveats<'_>,
+    ) -> Vec<(Topic, Passage)> {
         let fenced =
             caveats.waits.iter().filter_map(|wait| if let Wait::Fencing { node, .. } = wait { Some(node) } else { None });
         let actions = match &fenced.collect::<Vec<_>>()[..] {
@@ -49,7 +57,7 @@ impl Explanation {
             Topic::Placement.list("Why", self.causes.iter().filter(|_| with_causes).map(link_text)),
             Topic::Scores.list("Nodes, best first", self.nodes.iter().map(|node| self.node_item(node))),
             Topic::Details.list(&actions, self.actions.iter().map(|action| action_item(action, with_causes))),
-            self.smallest_change().filter(|_| with_change),
+            self.smallest_change(with_commands).filter(|_| with_change),
         ];
         lists.into_iter().flatten().collect()
     }
@@ -124,7 +132,7 @@ impl Explanation {
         Item::Text { text: format!("{}: {}{stuck}", node.node, facts.join(", ")), below }
     }
 
-    fn smallest_change(&self) -> Option<(Topic, Passage)> {
+    fn smallest_change(&self, with_commands: bool) -> Option<(Topic, Passage)> {
         let is_collective = matches!(self.kind, ResourceKind::Clone | ResourceKind::Bundle);
         // A clone may already run on all nodes.
         if is_collective && self.change.is_none() {
@@ -143,13 +151,11 @@ impl Explanation {
             self.change.as_ref().map(|note| format!("{} -> then {}", change_text(&note.change), effect(&note.assigned_to)));
         let is_up = self.assigned_to.is_some() && self.can_start();
         // A ban or a standby always sends it away, so the search doesn't try them.
-        let without = if is_up {
-            "adding a single location preference or removing a single constraint would not be enough; 'pengine explain \
-             --expect' tries other changes"
-        } else {
-            "no single change helps"
-        };
-        let text = text.unwrap_or_else(|| without.to_owned());
+        let further = if with_commands { "; 'pengine explain --expect' tries other changes" } else { "" };
+        let text = text.unwrap_or_else(|| match is_up {
+            true => format!("adding a single location preference or removing a single constraint would not be enough{further}"),
+            false => "no single change helps".to_owned(),
+        });
         let title = match (is_collective, is_up) {
             (true, _) => "What would start an additional instance on another node",
             (false, true) => "What would place it differently",

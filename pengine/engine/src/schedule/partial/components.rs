@@ -190,7 +190,6 @@ impl<'c> Links<'c> {
 }
 
 /// The resources, constraints and tags whose components have none of these names, and no piece that has to stay.
-#[cfg(feature = "check")]
 pub(crate) fn pieces_apart_from<'c>(
     cib: &'c Cib,
     names: &[&str],

@@ -25,7 +25,6 @@ mod regrouping;
 mod turns;
 
 pub(crate) use baseline::{Baseline, Missing, TRIES, unsettled};
-#[cfg(feature = "check")]
 pub(crate) use components::pieces_apart_from;
 pub(crate) use components::{ComponentId, ComponentSet, Components, SECTIONS};
 pub(crate) use excerpt::{Excerpt, Surroundings};

@@ -34,6 +34,7 @@ mod units;
 
 pub use assignments::AssignmentChange;
 pub use avoidable::AvoidableLoss;
+pub use by_component::{Doubts, HealthyPrimitive, Triage};
 pub(crate) use by_component::{FleetPlanner, FleetTrials};
 use fleet::Fleet;
 pub use late_notifications::notification_list;

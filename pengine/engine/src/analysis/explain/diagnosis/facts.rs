@@ -100,7 +100,7 @@ impl ExplainContext<'_, '_> {
         has_setting(template, name, value).then(|| SettingPlace::Template { id: template.id().unwrap_or_default().to_owned() })
     }
 
-    /// The utilization attribute that a resource lacks most on a node, and who uses it there.
+    /// The utilization attribute that a resource lacks most on a node, and who uses it there, the largest first.
     pub(super) fn missing_capacity(&self, resource: ResourceId, node: NodeId) -> Option<Obstacle> {
         let run = self.run;
         let free_of = |name: &str| run[node].utilization.get(name).map_or(0, |text| i64::from(amount(text)));
@@ -111,9 +111,14 @@ impl ExplainContext<'_, '_> {
             run.cluster.all_resources().into_iter().filter(|&at| run[at].is_primitive() && run[at].assigned == Some(node));
         let users = there.filter_map(|at| {
             let used = run[at].utilization.get(attribute).map(|text| i64::from(amount(text)))?;
-            (used > 0).then(|| (self.resource_name(at), used))
+            Some((run[at].xml_id.clone(), used))
         });
-        Some(Obstacle::Capacity { attribute: attribute.to_owned(), needed, free: free_of(attribute), users: users.collect() })
+        let others = run.cib.occupants.iter().filter_map(|all| all.get(&run[node].name)).flatten();
+        let others = others.filter(|other| other.capacity == attribute);
+        let others = others.map(|other| (other.primitive.to_string(), i64::try_from(other.amount).unwrap_or(i64::MAX)));
+        let mut users = Vec::from_iter(users.chain(others).filter(|&(_, used)| used > 0));
+        users.sort_unstable_by(|(first, first_used), (second, second_used)| (second_used, first).cmp(&(first_used, second)));
+        Some(Obstacle::Capacity { attribute: attribute.to_owned(), needed, free: free_of(attribute), users })
     }
 
     /// How each instance of a promotable clone does in the choice of those to promote, best first.

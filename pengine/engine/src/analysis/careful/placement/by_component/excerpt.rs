@@ -19,27 +19,27 @@ pub(super) struct NodeParts {
 
 /// `pieces` are resources, constraints and tags. `records` are histories and transient attributes, each with the state that has it.
 pub(super) fn copy(cib: &Cib, nodes: &[&NodeParts], pieces: &[ElementId], records: &[(ElementId, ElementId)]) -> Cib {
-    let mut tree = Tree::default();
-    let root = tree.copy_one(None, cib.root());
+    let mut tree = Tree::with_names_of(cib.root().tree());
+    let root = tree.copy_one_with_same_names(None, cib.root());
     let configuration = tree.add_child(root, "configuration");
     for section in cib.root().children_named("configuration").flat_map(ElementRef::children) {
         if SETTINGS.contains(&section.name()) {
-            tree.add_copy(Some(configuration), section);
+            tree.add_copy_with_same_names(configuration, section);
         } else if section.name() == "nodes" {
-            let copy = tree.copy_one(Some(configuration), section);
+            let copy = tree.copy_one_with_same_names(Some(configuration), section);
             for definition in nodes.iter().filter_map(|node| node.definition) {
-                tree.add_copy(Some(copy), cib.element(definition));
+                tree.add_copy_with_same_names(copy, cib.element(definition));
             }
         } else if SECTIONS.contains(&section.name()) {
-            let copy = tree.copy_one(Some(configuration), section);
+            let copy = tree.copy_one_with_same_names(Some(configuration), section);
             let is_inside = |piece: &ElementRef<'_>| piece.parent().map(ElementRef::element_id) == Some(section.element_id());
             for piece in pieces.iter().map(|&piece| cib.element(piece)).filter(is_inside) {
-                tree.add_copy(Some(copy), piece);
+                tree.add_copy_with_same_names(copy, piece);
             }
         }
     }
     if let Some(status) = cib.section("status") {
-        let copy = tree.copy_one(Some(root), status);
+        let copy = tree.copy_one_with_same_names(Some(root), status);
         let mut nodes = nodes.to_vec();
         nodes.sort_by_key(|node| node.position);
         for node in nodes {
@@ -54,13 +54,13 @@ fn copy_state(cib: &Cib, node: &NodeParts, records: &[(ElementId, ElementId)], t
     let Some(state) = node.state else { return };
     let own = records[records.partition_point(|&(other, _)| other < state)..].iter().take_while(|&&(other, _)| other == state);
     let elements = || node.attributes.iter().copied().chain(own.clone().map(|&(_, record)| record)).map(|id| cib.element(id));
-    let copy = tree.copy_one(Some(status), cib.element(state));
+    let copy = tree.copy_one_with_same_names(Some(status), cib.element(state));
     for part in cib.element(state).children() {
-        let part_copy = tree.copy_one(Some(copy), part);
+        let part_copy = tree.copy_one_with_same_names(Some(copy), part);
         for list in part.children() {
-            let list_copy = tree.copy_one(Some(part_copy), list);
+            let list_copy = tree.copy_one_with_same_names(Some(part_copy), list);
             for element in elements().filter(|element| element.parent().map(ElementRef::element_id) == Some(list.element_id())) {
-                tree.add_copy(Some(list_copy), element);
+                tree.add_copy_with_same_names(list_copy, element);
             }
         }
     }

@@ -25,6 +25,8 @@ pub(super) struct Index {
     pub hosts: Arc<Hosts>,
     pub records: Records,
     pub tickets: Option<ElementId>,
+    /// Attributes about resources that a simulation gives to all online nodes. The document lacks them, so that the nodes stay alike.
+    pub everywhere: Vec<(String, String)>,
 }
 
 /// What has changed.
@@ -65,17 +67,39 @@ impl Index {
         let tickets = cib.section("status")?.child("tickets").map(ElementRef::element_id);
         let (root, watch) = (RootContent::of(cib), Watch::default());
         let elements = cib.root().tree().len();
-        Some((Self { watch, elements, root, definitions: definitions.into(), hosts: hosts.into(), records, tickets }, names))
+        Some((
+            Self {
+                watch,
+                elements,
+                root,
+                definitions: definitions.into(),
+                hosts: hosts.into(),
+                records,
+                tickets,
+                everywhere: Vec::new(),
+            },
+            names,
+        ))
     }
 
     /// None if the changes since the last call may concern all components. The index is of no use then.
     pub fn follow(&mut self, cib: &mut Cib, settings: &Settings) -> Option<Changes> {
-        let journal = cib.tree_mut().take_changes(&mut self.watch).filter(|_| self.root == RootContent::of(cib))?;
+        let journal = cib.tree_mut().take_changes(&mut self.watch)?;
+        self.follow_journal(cib, settings, &journal)
+    }
+
+    /// The same for a copy of the index. The original can still follow the document afterwards, and the copy can't.
+    pub fn look_ahead(&mut self, cib: &Cib, settings: &Settings) -> Option<Changes> {
+        self.follow_journal(cib, settings, cib.root().tree().changes_since(&self.watch)?)
+    }
+
+    fn follow_journal(&mut self, cib: &Cib, settings: &Settings, journal: &[Change]) -> Option<Changes> {
+        (self.root == RootContent::of(cib)).then_some(())?;
         let (mut changes, mut outdated) = (Changes::default(), Outdated::default());
-        for change in journal {
+        for &change in journal {
             self.follow_one(cib, change, &mut changes.names, &mut outdated)?;
         }
-        let added = (std::mem::replace(&mut self.elements, cib.tree_mut().len())..self.elements).map(ElementId::new);
+        let added = (std::mem::replace(&mut self.elements, cib.root().tree().len())..self.elements).map(ElementId::new);
         if let Some(mut touched) = outdated.pieces {
             // The journal doesn't name a piece that was put between others.
             touched.extend(added.filter(|&id| cib.element(id).parent().is_some_and(|list| is_list_of_pieces(cib, list))));
@@ -118,6 +142,7 @@ impl Index {
     /// Goes back to an earlier index, after its document was rolled back. These elements had changed.
     pub fn roll_back_to(&mut self, original: &Self, cib: &Cib, touched: &[ElementId]) {
         (self.watch, self.elements, self.hosts) = (original.watch.clone(), original.elements, Arc::clone(&original.hosts));
+        self.everywhere.clear();
         let states = touched.iter().filter_map(|&id| cib.element(id).ancestry().find(|element| element.name() == "node_state"));
         for state in BTreeSet::from_iter(states.map(ElementRef::element_id)) {
             if let Some(node) = self.hosts.with_state(state) {

@@ -12,7 +12,7 @@ use crate::model::NodeId;
 /// The components that concern one node, by their indices.
 #[derive(Default)]
 struct Traffic {
-    /// What is still taken by primitives that leave, or may be by those that are yet to be probed.
+    /// What is still taken by primitives that leave.
     taken: Amounts,
     holders: Vec<usize>,
     arrivals: Vec<usize>,

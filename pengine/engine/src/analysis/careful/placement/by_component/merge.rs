@@ -2,7 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use super::super::fleet::Amounts;
+use super::hosts::Hosts;
 use super::part::Part;
+use super::probe_waits::ProbeWaits;
 use crate::analysis::careful::{Decision, PlanStep, StepWork};
 
 fn is_of_node(step: &PlanStep) -> bool {
@@ -15,8 +18,9 @@ pub(super) fn has_steps(part: &Part) -> bool {
 }
 
 /// Adds the parts to the decision that fences nodes and shuts them down. Each part has these steps, too, with what they mean for its
-/// resources. None if a part has one that is missing there.
-pub(super) fn merge(mut whole: Decision, parts: Vec<Part>) -> Option<Decision> {
+/// resources. None if a part has one that is missing there. `free` is what the nodes have left in the end.
+pub(super) fn merge(mut whole: Decision, parts: Vec<Part>, free: &[Amounts], hosts: &Hosts) -> Option<Decision> {
+    let mut probe_waits = ProbeWaits::default();
     let (mut has_waiting_instances, mut has_agent_calls, mut held_nodes) = (false, false, Vec::new());
     whole.plan.steps.retain(is_of_node);
     let node_steps = whole.plan.steps.len();
@@ -69,8 +73,10 @@ pub(super) fn merge(mut whole: Decision, parts: Vec<Part>) -> Option<Decision> {
             start.renumber(offset, end);
             whole.plan.unawaited_starts.push(start);
         }
+        probe_waits.add(part.probe_waits, offset);
         offset = end;
     }
+    probe_waits.order(&mut whole.plan, free, hosts, offset);
     whole.is_provisional |= has_waiting_instances && has_agent_calls;
 
     let is_held =

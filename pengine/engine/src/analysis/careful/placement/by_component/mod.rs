@@ -23,9 +23,11 @@ mod merge;
 mod model;
 mod nodes;
 mod part;
+mod probe_waits;
 mod records;
 mod simulation;
 mod totals;
+mod triage;
 mod trials;
 
 use std::cmp::Reverse;
@@ -33,8 +35,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
+use smol_str::SmolStr;
 
-use super::fleet::{Fleet, Partition};
+use super::fleet::{Amounts, Fleet, Partition};
 use super::{placer, primaries, rebalance};
 use crate::analysis::careful::{Decision, FenceReasons, PlanStep, Policy};
 use crate::cib::Cib;
@@ -43,12 +46,13 @@ use crate::schedule::is_divisible;
 use choices::{Choice, Placed, Placement};
 use definitions::Key;
 use hosts::{Hosts, has_same_state};
-use index::Index;
+use index::{Changes, Index};
 use model::Model;
 use nodes::{Cast, Excerpt};
 use part::{Part, Prepared};
 use simulation::Simulation;
 use totals::Totals;
+pub use triage::{Doubts, HealthyPrimitive, Triage};
 pub(crate) use trials::FleetTrials;
 
 /// What earlier decisions have found out about each component.
@@ -81,10 +85,14 @@ struct Entry {
 struct Settled {
     placed: Placed,
     next_check: Option<i64>,
+    healthy: Option<Arc<[HealthyPrimitive]>>,
 }
 
 /// Each may have the decision that follows from some choices of the placer, if it is planned by itself.
 type Unchanged = FxHashMap<Key, Option<Arc<(Vec<Choice>, Part)>>>;
+
+/// Each decision with the components that it is for.
+type Parts = Vec<(Vec<Key>, Part)>;
 
 impl FleetPlanner {
     /// Catches up with a document, or begins anew. None if its resources can't be planned apart.
@@ -95,15 +103,24 @@ impl FleetPlanner {
         {
             return Some(planner);
         }
-        let (index, names) = Index::of(cib, settings)?;
+        Index::of(cib, settings).map(|read| Self::new(read, settings))
+    }
+
+    /// A planner with all components open. The names are those that the state has.
+    fn new((index, names): (Index, Vec<SmolStr>), settings: &Settings) -> Self {
         let open = index.definitions.keys().cloned().chain(names.iter().map(|name| index.definitions.key_of(name))).collect();
         let (entries, mut totals, unchanged, attributes, domains, checks) = <(_, Totals, _, _, _, _)>::default();
         totals.make_room(&index.hosts);
-        Some(Self { index, entries, open, unchanged, totals, attributes, domains, checks, now: settings.now, simulation: None })
+        Self { index, entries, open, unchanged, totals, attributes, domains, checks, now: settings.now, simulation: None }
     }
 
     fn follow(&mut self, cib: &mut Cib, settings: &Settings) -> Option<()> {
         let changes = self.index.follow(cib, settings)?;
+        self.open_changed(changes, settings);
+        Some(())
+    }
+
+    fn open_changed(&mut self, changes: Changes, settings: &Settings) {
         self.now = settings.now;
         let mut concerned =
             Vec::from_iter(self.checks.iter().take_while(|(at, _)| *at <= settings.now).map(|(_, key)| key.clone()));
@@ -129,7 +146,6 @@ impl FleetPlanner {
             self.unchanged.remove(&key);
             self.open(key);
         }
-        Some(())
     }
 
     fn concerned_by_nodes(&self, old: &Hosts) -> Vec<Key> {
@@ -177,8 +193,8 @@ impl FleetPlanner {
         self.open.insert(key);
     }
 
-    /// The decisions for the open components. None if a plan for all resources is needed.
-    fn parts(&mut self, cib: &Cib, settings: &Settings) -> Option<Vec<(Vec<Key>, Part)>> {
+    /// The decisions for the open components, and the room that they leave. None if a plan for all resources is needed.
+    fn parts(&mut self, cib: &Cib, settings: &Settings) -> Option<(Parts, Vec<Amounts>)> {
         let cluster = &self.index.hosts.cluster;
         (treats_components_apart(cluster) && (self.simulation.is_some() || cluster.counts_capacities())).then_some(())?;
         // Nothing is taken for unchanged after a decision that ends early.
@@ -204,7 +220,7 @@ impl FleetPlanner {
                 self.open(key.clone());
             }
             if let ([key], true) = (&keys[..], part.is_settled) {
-                self.settle(key, placement.components.remove(key)?, part.decision.next_check);
+                self.settle(key, placement.components.remove(key)?, part);
             }
         }
 
@@ -213,17 +229,17 @@ impl FleetPlanner {
         let timeless = parts.iter().filter(|(_, part)| is_timeless(part)).flat_map(|(keys, _)| keys);
         let lasting = timeless.filter(|key| self.open.contains(*key) && !reads_time(key));
         self.unchanged = lasting.filter_map(|key| guesses.remove_entry(key)).collect();
-        Some(parts)
+        Some((parts, placement.free))
     }
 
     /// None if this decision needs a plan for all resources.
     pub fn decide(&mut self, cib: &Cib, settings: &Settings, fence_reasons: FenceReasons) -> Option<Decision> {
-        let parts = self.parts(cib, settings)?;
+        let (parts, free) = self.parts(cib, settings)?;
         let with_steps = parts.iter().filter(|(_, part)| merge::has_steps(part)).flat_map(|(keys, _)| keys);
         let pieces = with_steps.flat_map(|key| self.index.definitions.get(key).pieces.clone());
         let scope = excerpt::copy(cib, &[], &Vec::from_iter(self.index.definitions.shared.iter().copied().chain(pieces)), &[]);
-        let decision =
-            merge::merge(self.node_actions(cib, settings, fence_reasons), parts.into_iter().map(|(_, part)| part).collect())?;
+        let parts = parts.into_iter().map(|(_, part)| part).collect();
+        let decision = merge::merge(self.node_actions(cib, settings, fence_reasons), parts, &free, &self.index.hosts)?;
         let checks = [decision.next_check, self.checks.first().map(|&(at, _)| at), self.index.hosts.cluster.recheck_by];
         Some(Decision {
             next_check: checks.into_iter().flatten().min(),
@@ -265,13 +281,7 @@ impl FleetPlanner {
     }
 
     /// The decisions for the components of a placement, the most important first.
-    fn plan(
-        &self,
-        cib: &Cib,
-        settings: &Settings,
-        placement: &Placement,
-        guesses: &mut Unchanged,
-    ) -> Option<Vec<(Vec<Key>, Part)>> {
+    fn plan(&self, cib: &Cib, settings: &Settings, placement: &Placement, guesses: &mut Unchanged) -> Option<Parts> {
         let mut components = Vec::new();
         for (key, placed) in &placement.components {
             components.push((key, &*self.entries.get(key)?.model, placed));
@@ -324,14 +334,15 @@ impl FleetPlanner {
         prepared.plan(&choices, placement.map(|placement| &placement.free[..]))
     }
 
-    fn settle(&mut self, key: &Key, placed: Placed, next_check: Option<i64>) {
+    fn settle(&mut self, key: &Key, placed: Placed, part: &Part) {
+        let next_check = part.decision.next_check;
         let Some(entry) = self.entries.get_mut(key).filter(|_| placed.is_at_rest && !self.index.definitions.get(key).reads_time)
         else {
             return;
         };
         self.totals.count_settled(&entry.model, &placed, 1);
         self.checks.extend(next_check.map(|at| (at, key.clone())));
-        entry.settled = Some(Settled { placed, next_check }.into());
+        entry.settled = Some(Settled { placed, next_check, healthy: part.healthy.clone() }.into());
         self.open.remove(key);
     }
 

@@ -9,7 +9,7 @@ use super::super::scores::Scores;
 use super::super::units::needs_of;
 use super::hosts::Hosts;
 use super::nodes::{Cast, Excerpt};
-use crate::model::{ActionKey, Cluster, NodeId, ResourceId};
+use crate::model::{Cluster, NodeId, ResourceId};
 use crate::schedule::Schedule;
 
 #[derive(Debug, Clone)]
@@ -24,7 +24,7 @@ pub(super) struct Model {
     pub capacities: Vec<usize>,
     /// The nodes of its active primitives that don't compete.
     pub loads: Vec<NodeId>,
-    /// The room that its primitives have, or may turn out to have.
+    /// The room that its primitives have.
     pub occupied: Vec<Occupied>,
     pub has_managed: bool,
     pub has_unmanaged: bool,
@@ -41,7 +41,7 @@ pub(super) struct Label {
     pub primitives: Vec<SmolStr>,
 }
 
-/// A primitive on a node where it is active, or is yet to be probed.
+/// A primitive on a node where it is active.
 #[derive(Debug, Clone)]
 pub(super) struct Occupied {
     pub primitive: SmolStr,
@@ -126,14 +126,13 @@ fn outer_scores(scores: &Scores, excerpt: &Excerpt, cast: &Cast, hosts: &Hosts) 
     Scores::alike(scores.on(spare), exceptions.collect())
 }
 
-/// The primitives with needs, each with a node where it is active or is to be probed.
+/// The primitives with needs, each with a node where it is active.
 fn places(schedule: &Schedule<'_>) -> Vec<(ResourceId, NodeId)> {
     let (run, mut found) = (&schedule.run, Vec::new());
     for (leaf, resource) in
         run.cluster.resources.iter().filter(|&(leaf, at)| at.is_primitive() && run.cluster.needs(leaf).next().is_some())
     {
-        let probed = run.plan.with_key(leaf, ActionKey::probe()).iter().filter_map(|&probe| run[probe].node);
-        let nodes = BTreeSet::from_iter(resource.active_on.iter().chain(&resource.dangling_sources).copied().chain(probed));
+        let nodes = BTreeSet::from_iter(resource.active_on.iter().chain(&resource.dangling_sources).copied());
         found.extend(nodes.into_iter().map(|node| (leaf, node)));
     }
     found

@@ -9,6 +9,7 @@ use super::definitions::{Definition, Key};
 use super::excerpt::copy;
 use super::index::Index;
 use crate::analysis::careful::Policy;
+use crate::analysis::record::StatusSection;
 use crate::cib::{Cib, ElementId, ElementRef};
 use crate::model::{Beyond, NodeId, Precautions, Settings};
 use crate::read::history::known::AGENT;
@@ -44,11 +45,18 @@ impl Cast {
         let mut special = BTreeSet::from_iter(definition.named_nodes.iter().filter_map(|name| hosts.cluster.node_named(name)));
         let mut histories = vec![0; if hosts.probed.is_empty() { 0 } else { hosts.len() }];
         for name in &definition.names {
+            let mut plain_kind = None;
             for record in index.records.of(name) {
                 let Some(element) = record.element.map(|id| cib.element(id)) else {
                     special.insert(record.node);
                     continue;
                 };
+                // Without inventories nearly all records are such histories, and those of one kind are alike.
+                let kind = cib.quiet_kind(element);
+                if kind.is_some() && kind == plain_kind {
+                    histories.get_mut(record.node.index()).into_iter().for_each(|count| *count += 1);
+                    continue;
+                }
                 let is_history = element.name() == "lrm_resource";
                 let is_plain = if is_history {
                     !is_pattern(element.id()?) && element.attr("container").is_none()
@@ -60,6 +68,7 @@ impl Cast {
                 let is_configured = element.id() == Some(name) && has_agent_of(element, definition.primitives.get(name), cib);
                 if is_history && is_configured && is_quiet_probe(element) {
                     histories.get_mut(record.node.index()).into_iter().for_each(|count| *count += 1);
+                    plain_kind = kind;
                 } else {
                     special.insert(record.node);
                     special.extend(migration_ends(element).filter_map(|name| hosts.cluster.node_named(name)));
@@ -79,6 +88,16 @@ fn has_agent_of(history: ElementRef<'_>, primitive: Option<&ElementId>, cib: &Ci
 
 fn migration_ends(history: ElementRef<'_>) -> impl Iterator<Item = &str> {
     history.children().flat_map(|entry| ["migrate_source", "migrate_target"].into_iter().filter_map(move |name| entry.attr(name)))
+}
+
+fn set_on_nodes<'n>(cib: &mut Cib, nodes: impl Iterator<Item = &'n str>, name: &str, value: &str) {
+    let mut section = StatusSection::new(cib, false);
+    for node in nodes {
+        // An online node has a state.
+        let Ok(state) = section.node_state(node, None) else { continue };
+        section.put_transient_attribute(state, name, value);
+    }
+    section.finish();
 }
 
 impl Excerpt {
@@ -116,6 +135,13 @@ impl Excerpt {
         if let Some((tickets, status)) = index.tickets.zip(excerpt.root().child("status").map(ElementRef::element_id)) {
             excerpt.tree_mut().add_copy(Some(status), cib.element(tickets));
         }
+        let is_own = |name: &str| {
+            subject(name).is_some_and(|name| components.iter().any(|(key, _)| **key == index.definitions.key_of(name)))
+        };
+        for (name, value) in index.everywhere.iter().filter(|(name, _)| is_own(name)) {
+            let online = nodes.keys().map(|&node| &hosts.cluster[node]).filter(|node| node.is_online_clean());
+            set_on_nodes(&mut excerpt, online.map(|node| node.name.as_str()), name, value);
+        }
         let membership = nodes.keys().filter_map(|&node| hosts.get(node).membership.clone()).collect();
         Self {
             cib: excerpt,
@@ -141,6 +167,10 @@ impl Excerpt {
     #[cfg(feature = "check")]
     pub fn cib(&self) -> &Cib {
         &self.cib
+    }
+
+    pub fn into_cib(self) -> Cib {
+        self.cib
     }
 
     /// The scheduler's run on it, with the precautions that come before the placer.

@@ -13,6 +13,8 @@ use super::choices::Choice;
 use super::hosts::has_same_state;
 use super::model::name_of;
 use super::nodes::Excerpt;
+use super::probe_waits::ProbeWaits;
+use super::triage::{HealthyPrimitive, healthy_primitives};
 use crate::analysis::careful::{ClusterRound, Decision, Policy, Round, Verb};
 use crate::cib::Score;
 use crate::model::{NodeId, ResourceId, SchedulerState, is_usable};
@@ -32,6 +34,9 @@ pub(super) struct Part {
     /// The nodes that can't shut down, because something can't stop there.
     pub held_nodes: Vec<String>,
     pub priority: i32,
+    pub probe_waits: ProbeWaits,
+    /// Its primitives, if it is settled and a verdict would say nothing about them.
+    pub healthy: Option<Arc<[HealthyPrimitive]>>,
     /// Only a planner for simulations has this, and its decision has no steps.
     pub round: Option<Arc<ClusterRound>>,
 }
@@ -130,10 +135,13 @@ impl Prepared<'_> {
         let (has_waiting_instances, has_agent_calls) = (schedule.has_waiting_instances(), schedule.has_agent_calls());
         let is_gone =
             |leaf: ResourceId| cluster[leaf].removed && !cluster.is_active(leaf) && cluster[leaf].failure_timeout_ms == 0;
+        let is_settled = decision.assignments.is_empty()
+            && !(decision.is_provisional || has_waiting_instances || has_agent_calls)
+            && unsettled(schedule).all(is_gone);
         Some(Part {
-            is_settled: decision.assignments.is_empty()
-                && !(decision.is_provisional || has_waiting_instances || has_agent_calls)
-                && unsettled(schedule).all(is_gone),
+            is_settled,
+            probe_waits: ProbeWaits::of(schedule, self.excerpt, &self.planner.index.hosts),
+            healthy: (is_settled && round.is_none()).then(|| healthy_primitives(&schedule.run, self.excerpt)).flatten(),
             has_waiting_instances,
             has_agent_calls,
             blocked: blocked.into_iter().map(|unit| name_of(self.fleet.cluster, &self.fleet.units[unit]).into()).collect(),
@@ -176,11 +184,4 @@ fn follows_stopped_member(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
     };
     let mut earlier = run[group].children.iter().take_while(|&&member| member != leaf);
     earlier.any(|&member| run[member].managed && run[member].assigned.is_none() && !run.is_crowded_out(member))
-}
-
-impl Schedule<'_> {
-    /// Whether an action may have to wait for room or for a probe.
-    fn may_have_waits(&self) -> bool {
-        self.selection.chosen.iter().filter(|&&action| !self.run[action].pseudo).count() > 1
-    }
 }

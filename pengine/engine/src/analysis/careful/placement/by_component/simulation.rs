@@ -44,10 +44,15 @@ impl FleetPlanner {
         &self.index.hosts.cluster
     }
 
+    /// Lets all online nodes have attributes about resources until the scenario ends. These resources must have changed, too.
+    pub fn assume_everywhere(&mut self, attributes: Vec<(String, String)>) {
+        self.index.everywhere = attributes;
+    }
+
     /// The next transition as one round for each open component, and one for the lost nodes. None if it needs a plan for all resources.
     pub fn next_rounds(&mut self, cib: &mut Cib, settings: &Settings) -> Option<Vec<Arc<ClusterRound>>> {
         self.follow(cib, settings)?;
-        let mut rounds = self.parts(cib, settings)?.into_iter().map(|(_, part)| part.round).collect::<Option<Vec<_>>>()?;
+        let mut rounds = self.parts(cib, settings)?.0.into_iter().map(|(_, part)| part.round).collect::<Option<Vec<_>>>()?;
         if !self.index.hosts.unclean.is_empty() {
             let excerpt = Excerpt::of(&self.index, cib, settings, &[], &[]);
             let schedule = excerpt.prepare(self.policy());

@@ -50,10 +50,10 @@ impl ExplainContext<'_, '_> {
         }
         let mut bans = self.bans(resource, node);
         bans.retain(|ban| !(is_excluded && is_absence(ban)));
-        // The scheduler never looks at the room on a node that a pin has closed. Any other ban says more than a pin, too.
+        // The scheduler never looks at the room on a node that a pin has closed. Any other ban says more than a pin, unless it follows from it.
         let is_pin =
             |ban: &Contribution| matches!(ban.cause, Cause::Location(id) if cluster[id].precaution == Some(BanReason::Pinned));
-        if bans.iter().any(|ban| !is_pin(ban) && !matches!(ban.cause, Cause::Colocation { .. })) {
+        if bans.iter().any(|ban| !is_pin(ban) && !matches!(ban.cause, Cause::Colocation { .. } | Cause::Instances)) {
             bans.retain(|ban| !is_pin(ban));
         } else if cluster[resource].assigned.is_none()
             && cluster.counts_capacities()
