@@ -10,7 +10,7 @@ if [ "$1" = notify ]; then
     line="$now $(cat /run/drill/name) $service hears"
     line="$line $OCF_RESKEY_CRM_meta_notify_type-$OCF_RESKEY_CRM_meta_notify_operation"
     for list in start stop promote demote promoted active; do
-        nodes=$(printenv "OCF_RESKEY_CRM_meta_notify_${list}_uname" | xargs -n1 | sort -u | paste -sd,)
+        nodes=$(printenv "OCF_RESKEY_CRM_meta_notify_${list}_uname" | xargs --max-args=1 | sort -u | paste -sd,)
         line="$line $list=$nodes"
     done
     echo "$line state=$(cat "/run/drill/$service.state" 2>/dev/null || echo down)" >>/srv/trace

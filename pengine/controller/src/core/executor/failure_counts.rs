@@ -6,7 +6,7 @@ use pengine::careful::{Plan, PlanStep, StepWork, Verb, lasting_failure};
 use pengine::record::{has_failed_stop, is_instance, remembers_failures};
 
 use super::Executor;
-use crate::core::attributes::{INFINITY, number, transient_attributes};
+use crate::core::attributes::{INFINITY, number, transient_attribute, transient_attributes};
 use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::operation::REPORTED_FAILURE;
@@ -15,6 +15,9 @@ use crate::rejection::Rejection;
 
 /// The reason of a failure that another program has reported.
 const REPORTED: &str = "somebody has reported a failure";
+
+/// How the transient attribute begins that keeps a reported failure until an operation has ended, also for the next coordinator.
+const WAITING_FAILURE: &str = "pengine-reported-failure-";
 
 /// Whether the scheduler takes the success of an operation as proof that the instance is healthy.
 pub(super) fn hides_earlier_failure(operation: &Operation) -> bool {
@@ -28,8 +31,10 @@ impl Executor {
         let is_meant = |operation: &&Operation| {
             operation.node == node && is_instance(&operation.resource, resource) && hides_earlier_failure(operation)
         };
-        if let Some(operation) = context.commands.operations().find(is_meant) {
-            self.waiting_failures.insert((operation.resource.clone(), node.to_owned()));
+        let name =
+            context.commands.operations().find(is_meant).map(|operation| format!("{WAITING_FAILURE}{}", operation.resource));
+        if let Some(name) = name {
+            context.change_state(StateChange::Attribute { node: node.to_owned(), name, value: Some("true".to_owned()) });
             return Ok(());
         }
         if !self.fail_active_instance(context, resource, node, REPORTED.to_owned()) {
@@ -39,11 +44,15 @@ impl Executor {
         Ok(())
     }
 
-    /// Records the failure that was reported for an instance during the operation whose result was just recorded. A failed operation
-    /// has led to a recovery already.
-    pub(super) fn record_waiting_failure(&mut self, context: &mut Context, resource: &str, node: &str, has_succeeded: bool) {
-        let was_reported = self.waiting_failures.remove(&(resource.to_owned(), node.to_owned()));
-        if was_reported && has_succeeded && self.fail_active_instance(context, resource, node, REPORTED.to_owned()) {
+    /// Records the failure that was reported for an instance during the operation whose result was just recorded. After a stop or
+    /// a failed operation, no further recovery is needed.
+    pub(super) fn record_waiting_failure(&mut self, context: &mut Context, resource: &str, node: &str, is_needed: bool) {
+        let name = format!("{WAITING_FAILURE}{resource}");
+        if transient_attribute(context.document.cib(), node, &name).is_none() {
+            return;
+        }
+        context.change_state(StateChange::Attribute { node: node.to_owned(), name, value: None });
+        if is_needed && self.fail_active_instance(context, resource, node, REPORTED.to_owned()) {
             context.request_decision(&format!("a client reported that {resource} has failed on {node}"));
         }
     }

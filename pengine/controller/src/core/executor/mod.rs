@@ -74,9 +74,6 @@ pub(super) struct Executor {
     /// The primitives and nodes of the replicas that an earlier controller had yet to restart.
     #[serde(default)]
     pub(super) inherited_restarts: BTreeSet<(String, String)>,
-    /// The instances and nodes of the reported failures that wait for the result of an operation.
-    #[serde(default)]
-    waiting_failures: BTreeSet<(String, String)>,
 }
 
 /// What the executor is told.
@@ -142,7 +139,6 @@ impl Executor {
             inherited: context.shared.notifications.transitions(),
             compared_configuration: None,
             inherited_restarts: BTreeSet::new(),
-            waiting_failures: BTreeSet::new(),
         }
     }
 
@@ -226,7 +222,6 @@ impl Executor {
     fn begin_term(&mut self, context: &mut Context) {
         let online: BTreeSet<String> = context.online_nodes().map(str::to_owned).collect();
         context.commands.begin_term(|node| online.contains(node));
-        self.waiting_failures.retain(|(_, node)| online.contains(node));
         let next = Transitions::new(self.transitions.count());
         for number in std::mem::replace(&mut self.transitions, next).numbers() {
             context.publish(Happening::Ended { number, complete: false });

@@ -87,7 +87,6 @@ impl Executor {
 
     /// Waits no longer for the operations on a node that was fenced, or whose connection has changed.
     pub(super) fn give_up_operations_on(&mut self, context: &mut Context, node: &str) {
-        self.waiting_failures.retain(|(_, on)| on != node);
         for (purpose, command) in context.commands.give_up_operations_on(node) {
             if let Purpose::Action(place) = purpose {
                 self.end_action(context, place, false);
@@ -210,7 +209,8 @@ impl Executor {
         // The demotion replaces the result that shows the recovery, so the old failure would count again (EXEC-24).
         let revives_failure = action == "demote"
             && context.document.indexed_history(&node, &resource).is_some_and(pengine::record::has_healed_failure);
-        let hiding_success = hides_earlier_failure(&operation).then(|| operation.is_expected(&result));
+        let hides_failure = hides_earlier_failure(&operation) && operation.is_expected(&result);
+        let ends_wait = hides_earlier_failure(&operation) || action == "stop";
         let recorded = RecordedResult { operation, result, digests, at: context.now.epoch_s };
         context.change_state(StateChange::Result(Box::new(recorded)));
         if let Some(launcher) = silent_launcher {
@@ -219,8 +219,8 @@ impl Executor {
         if revives_failure {
             record_as_starts(context, vec![(node.clone(), resource.clone())]);
         }
-        if let Some(has_succeeded) = hiding_success {
-            self.record_waiting_failure(context, &resource, &node, has_succeeded);
+        if ends_wait {
+            self.record_waiting_failure(context, &resource, &node, hides_failure);
         }
         if changes_lock {
             context.share(SharedChange::Status(StatusChange::Lock { node, resource, since }));

@@ -55,7 +55,7 @@ struct Preferences<'t, 's, 'c> {
     nodes: &'t [NodeId],
     planner: &'t Planner,
     trials: OnceCell<Option<Trials<'t>>>,
-    /// It takes their place in a cluster with capacities.
+    /// These come first, because they need no further plan for all resources. They know no ties, though.
     fleet: OnceCell<Option<FleetTrials<'t>>>,
 }
 
@@ -73,11 +73,13 @@ impl Preferences<'_, '_, '_> {
             edit(&mut cib);
             self.note(change.clone(), &decide(&cib, self.settings, policy))
         };
-        let fleet = self.fleet.get_or_init(|| FleetTrials::of(self.context.schedule).filter(|_| policy == Policy::Careful));
+        let fleet = self.fleet.get_or_init(|| FleetTrials::of(self.context.schedule, policy));
         if let Some(fleet) = fleet {
             let note = fleet.plan(self.settings, &names, edit, |part| self.note(change.clone(), part));
             debug_assert!(note.as_ref().is_none_or(|note| *note == uncounted(whole)), "a whole plan says otherwise");
-            return note.unwrap_or_else(whole);
+            if note.is_some() || cluster.counts_capacities() {
+                return note.unwrap_or_else(whole);
+            }
         }
         let trials = self.trials.get_or_init(|| Trials::of(self.cib, self.settings, self.planner));
         trials.as_ref().and_then(|trials| trials.plan(&names, edit, note_for_part)).unwrap_or_else(whole)

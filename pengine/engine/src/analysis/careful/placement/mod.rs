@@ -43,7 +43,7 @@ pub use placer::MAKE_ROOM;
 pub use preemption::PREEMPTION;
 pub use slow_starts::UnawaitedStart;
 
-use crate::model::{ActionId, ActionKey, NodeId, ResourceId, Role, Task};
+use crate::model::{ActionId, ActionKey, Cluster, NodeId, ResourceId, Role, Task};
 use crate::schedule::Schedule;
 
 /// The move of a healthy resource.
@@ -57,6 +57,13 @@ pub struct Relocation {
     pub from: String,
     /// The node that it goes to.
     pub to: String,
+}
+
+/// Whether the clone of a primitive has fewer primaries than it may have. The placer chooses the next one before any has a score.
+fn lacks_primary(cluster: &Cluster, leaf: ResourceId) -> bool {
+    let clone = &cluster[cluster.top_of(leaf)];
+    let primaries = || clone.children.iter().filter(|&&instance| cluster.role_of(instance) == Role::Promoted).count();
+    clone.promotable && clone.clone_config().is_some_and(|config| primaries() < config.promoted_max as usize)
 }
 
 impl Schedule<'_> {
@@ -73,6 +80,7 @@ impl Schedule<'_> {
             let rolls = run.history.outdated.contains_key(&leaf) && cluster.replica_rules(leaf).min_available > 0;
             resource.active_on != resource.assigned.as_slice()
                 || is_promotion_due
+                || cluster.is_active(leaf) && lacks_primary(cluster, leaf)
                 || rolls
                 || slow_starts::joining_node(run, leaf).is_some()
                 || run.is_crowded_out(leaf)

@@ -115,7 +115,10 @@ impl Prepared<'_> {
             .nodes
             .iter()
             .all(|(id, node)| has_same_state(node, &self.planner.index.hosts.cluster[self.excerpt.outer(id)]));
-        if !has_same_nodes || !schedule.selection.swapping.is_empty() || self.depends_on_others(&schedule.run) {
+        if !has_same_nodes
+            || !schedule.selection.swapping.is_empty()
+            || depends_on_others(self.fleet, self.excerpt, &schedule.run)
+        {
             return None;
         }
         let is_own = self.planner.policy() == Policy::Careful;
@@ -151,30 +154,30 @@ impl Prepared<'_> {
             round,
         })
     }
+}
 
-    /// Whether the scheduler has made a choice of its own that the loads or the room of the nodes may have decided.
-    fn depends_on_others(&self, run: &SchedulerState<'_>) -> bool {
-        let (own, cluster) = (self.fleet.cluster, &run.cluster);
-        let units = self.fleet.units.iter().filter(|unit| unit.kind != UnitKind::Reserved);
-        let placed = BTreeSet::from_iter(units.flat_map(|unit| &unit.parts).map(|part| own[part.leaf].xml_id.as_str()));
-        let mut others =
-            cluster.resources.iter().filter(|(_, at)| at.is_primitive() && at.managed && !placed.contains(at.xml_id.as_str()));
-        others.any(|(leaf, resource)| {
-            let Some(node) = resource.assigned else { return run.is_crowded_out(leaf) && !follows_stopped_member(run, leaf) };
-            let (stays, top) = (resource.active_on == [node], &cluster[cluster.top_of(leaf)]);
-            if let Some(clone) = top.clone_config() {
-                let is_everywhere = self.excerpt.spares.is_empty() && clone.max as usize >= cluster.nodes.len() && !top.unique;
-                let is_certain =
-                    if stays { is_everywhere || resource.stickiness > Score::ZERO } else { is_everywhere && !top.promotable };
-                return !is_certain || !stays && cluster.competes(leaf);
-            }
-            let score = cluster.allowed[leaf].score(node);
-            let is_as_good = |(other, entry)| other != node && is_usable(run, other, entry) && Some(entry.score) >= score;
-            let has_tie = self.excerpt.spares.contains(&node) || cluster.allowed[leaf].iter().any(is_as_good);
-            // Among equal nodes, a primitive stays on its own if their score is above zero (PLACE-72).
-            !stays && cluster.competes(leaf) || has_tie && !(stays && score > Some(Score::ZERO))
-        })
-    }
+/// Whether the scheduler has made a choice of its own that the loads or the room of the nodes may have decided.
+pub(super) fn depends_on_others(fleet: &Fleet<'_>, excerpt: &Excerpt, run: &SchedulerState<'_>) -> bool {
+    let (own, cluster) = (fleet.cluster, &run.cluster);
+    let units = fleet.units.iter().filter(|unit| unit.kind != UnitKind::Reserved);
+    let placed = BTreeSet::from_iter(units.flat_map(|unit| &unit.parts).map(|part| own[part.leaf].xml_id.as_str()));
+    let mut others =
+        cluster.resources.iter().filter(|(_, at)| at.is_primitive() && at.managed && !placed.contains(at.xml_id.as_str()));
+    others.any(|(leaf, resource)| {
+        let Some(node) = resource.assigned else { return run.is_crowded_out(leaf) && !follows_stopped_member(run, leaf) };
+        let (stays, top) = (resource.active_on == [node], &cluster[cluster.top_of(leaf)]);
+        if let Some(clone) = top.clone_config() {
+            let is_everywhere = excerpt.spares.is_empty() && clone.max as usize >= cluster.nodes.len() && !top.unique;
+            let is_certain =
+                if stays { is_everywhere || resource.stickiness > Score::ZERO } else { is_everywhere && !top.promotable };
+            return !is_certain || !stays && cluster.competes(leaf);
+        }
+        let score = cluster.allowed[leaf].score(node);
+        let is_as_good = |(other, entry)| other != node && is_usable(run, other, entry) && Some(entry.score) >= score;
+        let has_tie = excerpt.spares.contains(&node) || cluster.allowed[leaf].iter().any(is_as_good);
+        // Among equal nodes, a primitive stays on its own if their score is above zero (PLACE-72).
+        !stays && cluster.competes(leaf) || has_tie && !(stays && score > Some(Score::ZERO))
+    })
 }
 
 /// Whether an earlier member of a primitive's group has no node, and no room could give it one.

@@ -207,6 +207,8 @@ pub(super) fn healthy_primitives(run: &SchedulerState<'_>, excerpt: &Excerpt) ->
         if !resource.is_primitive() {
             continue;
         }
+        // The attribute `master-db-repair` of the primitive `master-db` is filed under the name `db-repair`.
+        (!cluster.is_promotable(id) || subject(&format!("{}-", resource.xml_id)).is_none()).then_some(())?;
         let place = match resource.active_on[..] {
             [] if is_disabled(cluster, id) => None,
             [node] if cluster[node].is_online_clean() && resource.pending.is_none() && resource.assigned == Some(node) => {
@@ -221,7 +223,8 @@ pub(super) fn healthy_primitives(run: &SchedulerState<'_>, excerpt: &Excerpt) ->
             }
         }
     }
-    Some(found.into())
+    // Without a primitive, the component consists of such attributes.
+    (!found.is_empty()).then(|| found.into())
 }
 
 impl HealthyPrimitive {

@@ -1,4 +1,4 @@
-//! Tries changes of some resources in a cluster with capacities, each on an excerpt beside the room that the others take.
+//! Tries changes of some resources in a cluster, each on an excerpt beside the room that the others take.
 
 use std::collections::BTreeSet;
 
@@ -6,29 +6,33 @@ use super::super::fleet::Fleet;
 use super::super::units::needs_of;
 use super::super::{placer, primaries};
 use super::choices::has_room_for_all;
+use super::hosts::has_same_state;
 use super::index::Index;
 use super::nodes::{Cast, Excerpt};
+use super::part::depends_on_others;
 use super::treats_components_apart;
 use crate::analysis::careful::Policy;
 use crate::cib::Cib;
 use crate::model::{Resource, Settings};
 use crate::schedule::{Schedule, is_divisible};
 
-/// Where the components of a cluster are, and a careful decision for all of them.
+/// Where the components of a cluster are, and a decision for all of them.
 pub(crate) struct FleetTrials<'s> {
     whole: &'s Schedule<'s>,
+    policy: Policy,
     index: Index,
 }
 
 impl<'s> FleetTrials<'s> {
-    /// None if the cluster has no capacities, or can't be divided.
-    pub fn of(whole: &'s Schedule<'s>) -> Option<Self> {
-        whole.run.cluster.counts_capacities().then_some(())?;
+    /// None if the cluster can't be divided.
+    pub fn of(whole: &'s Schedule<'s>, policy: Policy) -> Option<Self> {
+        // Pacemaker's own way to share capacities ties all resources together.
+        (policy == Policy::Careful || !whole.run.cluster.counts_capacities()).then_some(())?;
         let (index, _) = Index::unwatched(whole.run.cib, whole.run.settings)?;
-        treats_components_apart(&index.hosts.cluster).then_some(Self { whole, index })
+        treats_components_apart(&index.hosts.cluster).then_some(Self { whole, policy, index })
     }
 
-    /// Plans with an edit that concerns only these resources, and connects none. None if others may have to make way.
+    /// Plans with an edit that concerns only these resources, and connects none. None if others may have to make way, or decide a tie.
     pub fn plan<T>(
         &self,
         settings: &Settings,
@@ -41,8 +45,17 @@ impl<'s> FleetTrials<'s> {
         let everywhere = Cast::default();
         let components = Vec::from_iter(keys.iter().map(|key| (key, &everywhere)));
         let excerpt = Excerpt::of(&self.index, self.whole.run.cib, settings, &components, &[]).edited(edit);
-        let schedule = excerpt.prepare(Policy::Careful);
+        let schedule = excerpt.prepare(self.policy);
         let (cluster, mut fleet) = (&schedule.run.cluster, Fleet::of(&schedule.run));
+        if !all.counts_capacities() {
+            let has_same_nodes =
+                cluster.nodes.iter().zip(all.nodes.iter()).all(|((_, own), (_, other))| has_same_state(own, other));
+            let is_alone = has_same_nodes
+                && is_divisible(cluster, &schedule.run.diagnostics)
+                && !depends_on_others(&fleet, &excerpt, &schedule.run);
+            let is_final = fleet.units.is_empty() && (self.policy == Policy::Pacemaker || !schedule.may_need_precautions());
+            return (is_alone && is_final).then(|| read(&schedule));
+        }
         let is_placed = cluster.resources.iter().all(|(id, at)| !at.is_primitive() || cluster.competes(id) || !at.managed);
         let is_in_unit = |id| fleet.units.iter().flat_map(|unit| &unit.parts).any(|part| part.leaf == id);
         // Anything else is placed by the loads of the nodes, unless it is sticky.
