@@ -15,9 +15,11 @@ node 2: n2 utilization memory=8 attributes zone=a
 node 3: n3 utilization memory=8 attributes zone=b
 primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
 property placement-strategy=balanced
-primitive db ocf:drill:Trace params password=a op monitor interval=5s op monitor interval=4s role=Promoted utilization memory=1
+primitive db ocf:drill:Trace params password=a utilization memory=1 \
+    op monitor interval=5s op monitor interval=4s role=Promoted
 clone dbs db meta promotable=true
-primitive db2 ocf:drill:Trace params password=a op monitor interval=5s op monitor interval=4s role=Promoted utilization memory=1
+primitive db2 ocf:drill:Trace params password=a utilization memory=1 \
+    op monitor interval=5s op monitor interval=4s role=Promoted
 clone db2s db2 meta promotable=true
 op_defaults timeout=90s
 """

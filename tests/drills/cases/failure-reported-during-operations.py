@@ -42,7 +42,7 @@ def steps(c):
         report_during(c, node, service, action, command)
         c.release(node, service, action)
         c.wait(f"{node} {service} stop done", f"the failure reported during {action} leads to no stop", within=20)
-        c.wait(lambda: node in c.where(service), f"{service} stays down after {action}", within=20)
+        c.wait(lambda n=node, s=service: n in c.where(s), f"{service} stays down after {action}", within=20)
         c.settle()
         stops = len(c.seen(f"n. {service} stop done"))
         c.expect(stops == 1, f"the failure reported during {action} leads to {stops} stops")
