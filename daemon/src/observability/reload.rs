@@ -126,7 +126,7 @@ fn reloaded(live: &str, last: &str, new: &str) -> Result<String, ReloadError> {
         return Err(ReloadError::Removes(short_list(removed.iter().map(String::as_str))));
     }
     notes.iter().for_each(|note| info!("{note}"));
-    Ok(new.to_xml())
+    Ok(new.to_xml_without_status())
 }
 
 /// A file's configuration with all that belongs to the running cluster (LANG-12b), and the notes on that.

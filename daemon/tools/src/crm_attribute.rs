@@ -329,7 +329,7 @@ fn warn_at_end_of_maintenance(
             let Ok(Reply::Cib { xml, .. }) = session.ask(&Request::Cib { section: None }) else { return Ok(()) };
             let mut cib = parse(xml)?;
             set_option(&mut Editor::new(&mut cib), name, None, None);
-            Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: None })
+            Change::Cib(CibChange::Replace { xml: cib.to_xml_without(|element| element.name() == "status"), base: None })
         }
         _ => return Ok(()),
     };

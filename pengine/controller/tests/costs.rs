@@ -84,7 +84,7 @@ fn an_explanation_during_a_failover_reads_the_histories_only_a_few_times() {
     let answer = world.cluster.explain("vm0").unwrap().to_text();
     let passes = Passes::take().read_histories.div_ceil(HOSTS * vms);
     assert!(answer.contains("has to wait until host0 is fenced"), "{answer}");
-    assert_eq!(passes, 8);
+    assert_eq!(passes, 6);
 }
 
 #[test]

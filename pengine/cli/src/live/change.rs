@@ -71,7 +71,7 @@ impl Daemon {
             let mut options = RequestOptions::default();
             (options.lenient, options.original) = (true, original_of(&cib, Vec::new()));
             edit(&mut cib)?;
-            let change = Change::Cib(CibChange::Replace { xml: cib.to_xml(), base: Some(version) });
+            let change = Change::Cib(CibChange::Replace { xml: cib.to_xml_without_status(), base: Some(version) });
             self.send(&Request::Change { change, dry_run: false }, &options, None).map(drop)
         })
     }

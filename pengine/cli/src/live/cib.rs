@@ -100,7 +100,7 @@ impl CibArgs {
             CibCommand::Replace { file, args, stop_first } => {
                 let is_forced = args.change.is_forced();
                 let source = Source::of(file);
-                let xml = source.read_text()?;
+                let xml = without_status(source.read_text()?);
                 let base = if is_forced {
                     None
                 } else {
@@ -123,6 +123,13 @@ impl CibArgs {
             }
         }
     }
+}
+
+/// Leaves out the status, which the daemon ignores, and which can make a request too long. The daemon says what is wrong with a text
+/// that can't be read.
+fn without_status(xml: String) -> String {
+    let has_status = |cib: &EditableCib| cib.root().child("status").is_some_and(|status| status.children().next().is_some());
+    EditableCib::parse(&xml).ok().filter(has_status).map_or(xml, |cib| cib.to_xml_without_status())
 }
 
 /// Gives a CIB what agents have recorded, and an older one also the holds. If it is a copy of the present configuration, each difference is the user's own edit.

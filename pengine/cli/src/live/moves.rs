@@ -120,7 +120,8 @@ impl MoveArgs {
         let (moved, version) = with_move(daemon, args, wish)?;
         let original =
             original_of(&present, Vec::new()).filter(|_| (read.admin_epoch, read.epoch) == (version.admin_epoch, version.epoch));
-        let edit = Change::Cib(CibChange::Replace { xml: moved.to_xml(), base: Some(version) });
+        let xml = moved.to_xml_without(|element| element.name() == "status");
+        let edit = Change::Cib(CibChange::Replace { xml, base: Some(version) });
         let first = Submission::from(wish.command()).by_constraints(edit.clone()).made_from(original).for_a_moment();
         let clear = removal_of_new_moves(&present, &moved);
         refuse_return(daemon, args, &first, [edit, clear.clone()])?;

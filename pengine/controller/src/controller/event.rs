@@ -43,7 +43,7 @@ pub enum Event {
     /// a probe. This needs [`inventories`](pengine::config::ConfigBuilder::inventories) in the configuration.
     ///
     /// Send it after the [`Event::Members`] that has the node. The node counts as offline until then, but at most for ten seconds. After
-    /// that, all resources are probed there, and a late inventory is ignored.
+    /// that, all resources are probed there. A further inventory only adds to the first: what it names is probed unless it has a history there.
     Inventory { node: String, resources: Vec<String> },
 }
 

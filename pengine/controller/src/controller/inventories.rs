@@ -1,7 +1,7 @@
 //! Keeps a node that joins waiting until it has listed what may be active on it (NODE-97).
 //!
-//! Meanwhile the core takes it for offline, so it holds up nothing. An inventory counts only for the join that it follows, because
-//! later the controller may have started something there.
+//! Meanwhile the core takes it for offline, so it holds up nothing. What an inventory leaves out counts only for the join that it
+//! follows, because later the controller may have started something there.
 
 use std::collections::BTreeMap;
 
@@ -33,12 +33,14 @@ impl Arrivals {
     }
 
     /// Takes the inventory of a node that waits. It joins with the next poll, so that many nodes make one change of the members.
-    pub fn note_inventory(&mut self, node: &str, mut names: Vec<String>, now_ms: u64) {
-        let Some(arrival) = self.0.get_mut(node) else { return };
+    /// Returns the names if the node has joined already.
+    pub fn note_inventory(&mut self, node: &str, mut names: Vec<String>, now_ms: u64) -> Option<Vec<String>> {
         // No resource can have such a name.
         names.retain(|name| !name.contains(|letter: char| letter.is_whitespace() || is_unprintable(letter)));
+        let Some(arrival) = self.0.get_mut(node) else { return Some(names) };
         arrival.inventory.get_or_insert_default().extend(names);
         arrival.due_ms = arrival.due_ms.map(|due_ms| due_ms.min(now_ms));
+        None
     }
 
     pub fn deadline(&self) -> Option<u64> {

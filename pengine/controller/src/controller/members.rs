@@ -87,7 +87,12 @@ impl State {
         let Some(member) = reported.into_iter().find(|member| member.name.eq_ignore_ascii_case(node)) else {
             return Err(Error::Offline(self.configured_node(node)?.name));
         };
-        self.members.arrivals.note_inventory(&member.name, resources, self.clock.now().monotonic_ms);
+        let member = member.clone();
+        if let Some(names) = self.members.arrivals.note_inventory(&member.name, resources, self.clock.now().monotonic_ms) {
+            self.core.extend_inventory(&member, names);
+            // This event changes nothing, and brings the effects.
+            self.run(Input::Core(CoreInput::NodeListChanged(NodeList::default())));
+        }
         Ok(())
     }
 

@@ -64,12 +64,12 @@ pub enum ProblemKind {
 }
 
 impl Problem {
-    pub(super) fn of(issue: &Issue, down: &BTreeSet<&str>) -> Self {
+    pub(super) fn of(issue: &Issue, down: &mut BTreeSet<&str>) -> Self {
         let some = |text: String| (!text.is_empty()).then_some(text);
         let (subject, cause) = (some(issue.subject().to_owned()), some(issue.cause()));
-        // A failure that explains an outage stands for it.
+        // The first failure that explains an outage stands for it.
         let kind = match ProblemKind::of(&issue.what) {
-            ProblemKind::Failed | ProblemKind::Unavailable if down.contains(base_name(issue.subject())) => ProblemKind::Down,
+            ProblemKind::Failed | ProblemKind::Unavailable if down.remove(base_name(issue.subject())) => ProblemKind::Down,
             kind => kind,
         };
         Self { kind, subject, text: issue.what.fact(), cause }

@@ -196,9 +196,9 @@ impl Status {
         };
         let resources: Vec<ResourceStatus> = resources.into_iter().map(resource).collect();
         let nodes: Vec<NodeStatus> = status.nodes.into_iter().map(node).collect();
-        let down = verdict.down();
-        let problem = |issue| Problem::of(issue, &down);
-        let (problems, notes) = (verdict.problems().map(problem).collect(), verdict.notes().map(problem).collect());
+        let mut down = verdict.down();
+        let mut problem = |issue| Problem::of(issue, &mut down);
+        let (problems, notes) = (verdict.problems().map(&mut problem).collect(), verdict.notes().map(problem).collect());
         Self { quorum: status.have_quorum, nodes, resources, problems, notes }
     }
 }

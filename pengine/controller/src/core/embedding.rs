@@ -126,6 +126,24 @@ impl Core {
         }
     }
 
+    /// Adds to the list of a node that has joined, so that these primitives no longer count as stopped there without a probe.
+    pub(crate) fn extend_inventory(&mut self, member: &Member, more: Vec<String>) {
+        let Some(listed) = node_state(self.document().cib(), &member.name).and_then(inventory) else { return };
+        let mut names: BTreeSet<String> = listed.map(str::to_owned).collect();
+        let known = names.len();
+        names.extend(more);
+        if names.len() > known {
+            let names = Some(Vec::from_iter(names));
+            self.context.share(SharedChange::Status(StatusChange::Inventory {
+                node: member.name.clone(),
+                id: member.id.clone(),
+                names,
+            }));
+            self.context.request_decision("a node has listed further resources");
+            self.route();
+        }
+    }
+
     /// How long a node that joins may take to send its inventory, in milliseconds. None if inventories are not in use. The node must be
     /// a member before a starting cluster fences it.
     pub(crate) fn inventory_wait_ms(&self) -> Option<u64> {

@@ -131,11 +131,13 @@ fn aftermath(failure: &Failure, instances: &[&PrimitiveStatus]) -> Aftermath {
     let is_online = |instance: &PrimitiveStatus| instance.nodes.iter().any(|node| node.online);
     let is_healthy = |instance: &PrimitiveStatus| is_online(instance) && !instance.failed;
     let is_same = |instance: &PrimitiveStatus| is_there(instance) || instances.len() == 1;
+    // An instance whose promotion has failed counts as promoted until it is demoted, but it doesn't serve.
+    let is_primary = |instance: &PrimitiveStatus| instance.role == Role::Promoted && !(instance.failed && is_there(instance));
     match () {
         () if is_degraded(failure.exit_status) && any(&is_healthy) => Aftermath::Degraded,
         () if any(&|instance| instance.blocked && (instance.nodes.is_empty() || is_there(instance))) => Aftermath::Blocked,
         () if any(&|instance| instance.failure_ignored) => Aftermath::Ignored,
-        () if failure.operation == "promote" && !any(&|instance| instance.role == Role::Promoted) => Aftermath::NotPromoted,
+        () if failure.operation == "promote" && !any(&is_primary) => Aftermath::NotPromoted,
         () if any(&|instance| instance.pending.is_some() && is_online(instance) && is_same(instance)) => Aftermath::Recovering,
         () if any(&|instance| is_healthy(instance) && is_same(instance)) => Aftermath::Recovered,
         () if any(&|instance| is_online(instance) && is_there(instance)) => Aftermath::NotRecovered,

@@ -36,6 +36,15 @@ fn a_cleanup_and_a_refresh_probe_again() {
 }
 
 #[test]
+fn a_corrected_inventory_finds_the_second_copy() {
+    let mut sim = Sim::with(config(), &[("x", "a")]);
+    sim.hosts.get_mut("b").unwrap().procs.insert("x".to_owned(), Phase::Running);
+    sim.event(Event::inventory("b", ["x"])).unwrap();
+    sim.settled();
+    assert_eq!((sim.places("x").len(), sim.probes), (1, 2));
+}
+
+#[test]
 fn a_host_without_an_inventory_holds_up_nothing_and_is_probed_later() {
     let mut sim = Sim::with(config(), &[("x", "a"), ("y", "a"), ("web", "a"), ("web", "b")]);
     sim.set_member("c", false);

@@ -24,10 +24,19 @@ struct Setting {
     /// Clones are spread, and have a minimum.
     has_rules: bool,
     has_inventories: bool,
+    /// The first attempts to fence a lost host fail.
+    has_failing_fence: bool,
     fencing: Fencing,
 }
 
-const USUAL: Setting = Setting { fill: 60, priorities: 3, has_rules: false, has_inventories: false, fencing: Fencing::ByCaller };
+const USUAL: Setting = Setting {
+    fill: 60,
+    priorities: 3,
+    has_rules: false,
+    has_inventories: false,
+    has_failing_fence: false,
+    fencing: Fencing::ByCaller,
+};
 /// How many events one life has. Then another fleet is drawn.
 const EVENTS: u64 = 250;
 /// The one harm that is tolerated, in one of 200 episodes.
@@ -128,6 +137,12 @@ impl Life {
             9 | 10 if may_lose => {
                 if self.is_alone {
                     self.predicted_loss = Some(self.audit_loss_of(&host));
+                }
+                if self.setting.has_failing_fence {
+                    let mut failures = 0..self.rng.usize(10..40);
+                    self.sim.fault = Box::new(move |work| {
+                        (matches!(work, Work::Fence { .. }) && failures.next().is_some()).then(|| Outcome::failed("no answer"))
+                    });
                 }
                 self.sim.set_member(&host, false);
                 self.judge.affected.insert(host.clone());
@@ -358,6 +373,12 @@ fn a_fleet_with_spreading_and_minimums() {
 #[test]
 fn a_fleet_with_inventories() {
     assert_harmless(Setting { fill: 85, has_inventories: true, ..USUAL });
+}
+
+/// STON-51: decisions go on beside the retries, and none is repeated without end.
+#[test]
+fn a_fleet_whose_fencing_fails_at_first() {
+    assert_harmless(Setting { has_inventories: true, has_failing_fence: true, ..USUAL });
 }
 
 #[test]

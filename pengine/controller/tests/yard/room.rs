@@ -1,8 +1,8 @@
 //! Who gets the room of a host: failovers, preemption, cordons and admission.
 
-use pengine::config::{Config, ConfigBuilder, Fencing, Node, Preemption, Resource, Score, secs};
+use pengine::config::{Config, ConfigBuilder, Fencing, Node, Preemption, Promotion, Resource, Score, secs};
 use pengine::transition::Work;
-use pengine_controller::{Change, Controller, Error, Loss, Outcome};
+use pengine_controller::{Change, Controller, Error, Loss, Outcome, ProblemKind};
 
 use pengine_test_world::yard::hosts::Sim;
 use pengine_test_world::yard::services::{Service, Shape, base};
@@ -227,4 +227,47 @@ fn a_roomy_fleet_admits_changes_without_simulations() {
     for change in [create("large", 8), Change::create(pinned).if_it_survives(Loss::Host)] {
         assert!(matches!(sim.apply(change), Err(Error::NotAdmitted(_))));
     }
+}
+
+/// The changes that `why_not` offers, each with the places of the resource after it.
+fn places_after_advice(sim: &Sim, resource: &str, host: &str) -> Vec<Vec<String>> {
+    let mut places = Vec::new();
+    for solution in sim.controller.why_not(resource, host).unwrap().solutions {
+        let status = sim.controller.preview(&Change::of_measure(&solution.measure).unwrap()).unwrap().status;
+        places.push(status.running_on(resource).into_iter().map(str::to_owned).collect());
+    }
+    places
+}
+
+#[test]
+fn advice_adds_one_replica_at_most() {
+    let sim = Sim::new(hosts(&["a", "b", "c", "d", "e"], 8).resource(job("web", 1).instances(2)));
+    let idle = sim.hosts.iter().rfind(|(_, host)| host.procs.is_empty()).unwrap().0;
+    let places = places_after_advice(&sim, "web", idle);
+    assert!(!places.is_empty() && places.iter().all(|hosts| hosts.len() <= 3 && hosts.contains(idle)), "{places:?}");
+}
+
+#[test]
+fn advice_ends_a_cordon() {
+    let mut sim = Sim::with(hosts(&["a", "b"], 8).resource(job("x", 6)), &[("x", "a")]);
+    sim.change(Change::cordon("b", true));
+    assert_eq!(places_after_advice(&sim, "x", "b")[0], ["b"]);
+    sim.change(add(job("y", 6)));
+    let remedies = sim.controller.explain("y").unwrap().answer.unwrap().remedies;
+    assert_eq!(sim.change(Change::of_measure(&remedies[0].measure).unwrap()), "start y on b");
+}
+
+#[test]
+fn an_outage_is_one_problem_however_often_the_service_has_failed() {
+    let mut sim = Sim::new(hosts(&["a", "b", "c"], 8));
+    sim.fault = Box::new(|work| {
+        let is_doomed = matches!(work, Work::Start { resource, .. } if resource == "x") || matches!(work, Work::Promote { .. });
+        is_doomed.then(|| Outcome::failed("broken"))
+    });
+    sim.apply(add(job("x", 1))).unwrap();
+    sim.apply(add(job("db", 1).promotable(Promotion::Anywhere).instances(2))).unwrap();
+    sim.run(secs(300), false, &mut |_, _| {});
+    let problems = sim.controller.status().problems;
+    let count = |kind| problems.iter().filter(|problem| problem.kind == kind).count();
+    assert!(count(ProblemKind::Down) == 1 && count(ProblemKind::NoPrimary) > 0, "{problems:#?}");
 }

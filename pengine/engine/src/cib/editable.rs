@@ -1,7 +1,7 @@
 //! A CIB that can be changed and saved.
 
 use super::document::{check_root, parse_tree};
-use super::write::write_comments;
+use super::write::{write_comments, write_without};
 use super::{CibError, ElementId, ElementRef, Tree, write_xml};
 
 /// A CIB as it is written. It keeps its schema, unlike a [`Cib`](super::Cib), so that the program that wrote it can read it again.
@@ -98,6 +98,19 @@ impl EditableCib {
         let mut text = String::new();
         write_comments(&mut text, self.root().comments_before(), 0);
         text.push_str(&write_xml(self.root()));
+        text
+    }
+
+    /// Writes the document without its status section, which a cluster ignores in a new configuration. That section grows with
+    /// nodes times resources.
+    #[must_use]
+    pub fn to_xml_without_status(&self) -> String {
+        let mut text = String::new();
+        write_comments(&mut text, self.root().comments_before(), 0);
+        let is_status = |element: ElementRef<'_>| {
+            element.name() == "status" && element.parent().is_some_and(|above| above.element_id() == self.root)
+        };
+        write_without(&mut text, self.root(), &is_status);
         text
     }
 }

@@ -49,7 +49,7 @@ impl Base {
 
     /// The change that replaces this configuration.
     pub fn replacement(&self, cib: &EditableCib) -> Submission {
-        Submission::from(self.change_to(cib.to_xml())).made_from(self.original.clone())
+        Submission::from(self.change_to(cib.to_xml_without_status())).made_from(self.original.clone())
     }
 
     fn change_to(&self, xml: String) -> Change {
@@ -180,7 +180,7 @@ impl<'d> Document<'d> {
                 NewFile::create_for_cib(path).and_then(|file| file.write(&text)).map_err(failed)
             }
             Self::Cluster(daemon) => {
-                let xml = cib.to_xml();
+                let xml = cib.to_xml_without_status();
                 check_edit(daemon, &base.change_to(xml.clone()), base.original.clone(), edit.refuses())?;
                 let deadline = edit.change.deadline();
 

@@ -18,7 +18,7 @@ use super::notifications::note_owed_notifications;
 use super::runner::TransitionRunner;
 use super::shutdown::allow_shutdowns;
 use super::unfencing_cycles::without_unfencing_cycles;
-use super::{Executor, removed_order};
+use super::{Executor, is_fencing_retry, removed_order};
 use crate::core::attributes::set_transient_attribute;
 use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
@@ -177,10 +177,10 @@ impl Executor {
     }
 }
 
-/// Otherwise the transition ends at once, and the next decision would be the same. The retry of a fencing brings its own decision.
+/// Otherwise the next decision would be made at once, and be the same. The retry of a fencing brings its own decision.
 fn makes_progress(context: &Context, fencer: &Fencer, runner: &TransitionRunner) -> bool {
     let mut targets = runner.plan().steps.iter().filter(|step| step.fencing().is_some()).filter_map(PlanStep::node);
-    runner.can_act() && !targets.any(|target| fencer.is_delayed(target, context.now))
+    runner.can_act(|step| !is_fencing_retry(context, step)) && !targets.any(|target| fencer.is_delayed(target, context.now))
 }
 
 /// This comes after the input is kept, so that a replay finds what the decision has found. It comes before the first command, so that

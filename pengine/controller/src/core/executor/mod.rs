@@ -120,8 +120,12 @@ pub(super) enum ExecutorInput {
 
 /// Whether a transition has done all that it can without a fencing that has failed before. Such an attempt may take minutes (STON-51).
 fn only_retries_fencing(context: &Context, runner: &TransitionRunner) -> bool {
-    let is_retry = |step: &PlanStep| step.fencing().is_some() && step.node().is_some_and(|node| is_left_behind(context, node));
+    let is_retry = |step| is_fencing_retry(context, step);
     context.shared.fencing.is_active() && runner.last_running_steps().is_some_and(|mut steps| steps.all(is_retry))
+}
+
+fn is_fencing_retry(context: &Context, step: &PlanStep) -> bool {
+    step.fencing().is_some() && step.node().is_some_and(|node| is_left_behind(context, node))
 }
 
 impl Executor {

@@ -156,14 +156,17 @@ impl TransitionRunner {
         self.ready.clear();
     }
 
-    /// Whether a transition that has not started would do more than pass milestones. Its actions may all wait for one that it doesn't have.
+    /// Whether a transition that has not started would begin an action that `counts`. Its actions may all wait for one that it doesn't have.
     #[must_use]
-    pub fn can_act(&self) -> bool {
+    pub fn can_act(&self, counts: impl Fn(&PlanStep) -> bool) -> bool {
         let mut missing = self.missing.clone();
         let mut open = Vec::from_iter((0..missing.len()).filter(|&at| missing[at] == 0));
         while let Some(step) = open.pop().and_then(|at| self.step(at)) {
             if !matches!(step.work, StepWork::Milestone) {
-                return true;
+                if counts(step) {
+                    return true;
+                }
+                continue;
             }
             for &waiting in self.dependents.get(&step.id).into_iter().flatten() {
                 missing[waiting] -= 1;
@@ -340,8 +343,8 @@ mod tests {
 
     #[test]
     fn a_transition_whose_actions_wait_for_a_missing_one_can_not_act() {
-        assert!(!runner(&[("a", &[9]), ("b", &[1])], NONE).can_act());
-        assert!(runner(&[("a", &[9]), ("b", &[])], NONE).can_act());
+        assert!(!runner(&[("a", &[9]), ("b", &[1])], NONE).can_act(|_| true));
+        assert!(runner(&[("a", &[9]), ("b", &[])], NONE).can_act(|_| true));
     }
 
     /// NODE-27: an action begins when its inputs have succeeded, beside those that it doesn't depend on.

@@ -18,7 +18,7 @@ use crate::core::members::changes::is_pending;
 use crate::core::members::restarts::awaited_daemons;
 use crate::core::status_change::node_states;
 use crate::core::{Caller, ClusterOption, acls_are_enabled, obstacles, unsupported};
-use crate::verdict::{Absence, Issue, IssueKind, Level, Reading, Remedy, TERMINATE, Verdict};
+use crate::verdict::{Absence, Aftermath, Issue, IssueKind, Level, Reading, Remedy, TERMINATE, Verdict};
 
 /// For how long a fencing is recent, in seconds.
 const RECENT_S: i64 = 24 * 3600;
@@ -211,7 +211,9 @@ impl Overview<'_> {
                     IssueKind::Unmet(Shortfall { hindrance: Hindrance::Postponed, .. }) => issue.level = Level::Implied,
                     _ => {}
                 }
-                issue.what.category() != ProblemKind::FailedResource
+                // Nothing else says that the primary is missing.
+                matches!(issue.what, IssueKind::Failed { aftermath: Aftermath::NotPromoted, .. })
+                    || issue.what.category() != ProblemKind::FailedResource
             });
             let what = IssueKind::RepeatedActions { resource: resource.clone(), failure };
             verdict.extend([Issue::problem(what, Remedy::cleanup(resource))]);

@@ -1,12 +1,13 @@
 //! Which changes end a cause.
 
 use super::ties::{Ties, is_device};
-use crate::analysis::careful::MAKE_ROOM;
+use crate::analysis::careful::{CORDON, MAKE_ROOM};
 use crate::analysis::explain::{
     Chain, Change, Fact, MainCause, Measure, NewConstraint, NodeEvent, Obstacle, SettingPlace, ValueList,
 };
 use crate::cib::KnownOption;
 use crate::cib::edit::MoveKind;
+use crate::model::BanReason;
 use crate::read::history::matching::base_name;
 
 /// Whether a step of a measure ends one of the causes. No such step cuts a dependency.
@@ -24,6 +25,9 @@ fn ends(ties: &Ties<'_>, step: &Measure, fact: &Fact) -> bool {
         }
         (Fact::PromotionScore { resource, node, .. }, Measure::SetTransient { node: own, name, .. }) => {
             node == own && name.strip_prefix("master-") == Some(resource)
+        }
+        (Fact::Location { node, by, .. }, Measure::SetValue { owner, name, .. }) => {
+            by.precaution == Some(BanReason::Cordon) && owner == node && name == CORDON
         }
         (Fact::NotAllowed { node, .. }, Measure::Add { constraint: NewConstraint::Location { node: own, .. }, .. }) => {
             node == own

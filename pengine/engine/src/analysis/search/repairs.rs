@@ -8,6 +8,7 @@ use super::ties::{Ties, failures};
 use super::{Aim, Events};
 use crate::agent::{Need, has_need, known_as, needs_all_nodes_at_start};
 use crate::analysis::audit::service_of;
+use crate::analysis::careful::{CORDON, is_cordoned};
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
 use crate::analysis::wanted::{ban_before_failure, condition_of_cleanup};
 use crate::cib::edit::{MoveKind, is_resource};
@@ -89,6 +90,7 @@ fn of_node(ties: &Ties<'_>, node: &Node) -> Vec<Candidate> {
         !ties.cluster.is_bundle_node(id) && (!node.online || ties.cluster.unconnected_remotes().any(|remote| remote == id))
     });
     let entry = ties.nodes().find(|at| at.attr("uname") == Some(&node.name));
+    let is_cordoned = ties.cluster.node_named(&node.name).is_some_and(|id| is_cordoned(ties.cluster, id));
     let wants_standby = entry.filter(|_| ties.aims.contains(&Aim::Standby(name())));
     let mut found = Vec::from_iter(
         [
@@ -100,6 +102,7 @@ fn of_node(ties: &Ties<'_>, node: &Node) -> Vec<Candidate> {
             is_unwell.then(|| change("health", Change::Recover { node: name() }).only_if(Condition::Mended)),
             // An unclean node has to be fenced first, and only the cluster can connect a remote node.
             (!node.online && !node.unclean && !node.is_remote_kind()).then(|| change("online", Change::Online { node: name() })),
+            entry.filter(|_| is_cordoned).map(|entry| repair(CORDON, set_value(entry, ValueList::Parameters, CORDON, None))),
             node.attribute("terminate").map(|_| transient("terminate", None)),
             wants_standby.map(|entry| repair("standby", set_value(entry, ValueList::Parameters, "standby", Some("on")))),
         ]

@@ -77,7 +77,8 @@ fn meta_attributes(element: &str) -> impl Iterator<Item = &'static KnownOption> 
 fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<Candidate> {
     let id = resource.id().unwrap_or_default();
     let mut found = Vec::new();
-    for (name, _) in pairs(resource, "meta_attributes") {
+    let may_go = |&(name, value): &(&str, &str)| name != "clone-max" || may_run_everywhere(ties, value);
+    for (name, _) in pairs(resource, "meta_attributes").filter(may_go) {
         found.push(Candidate::new(Kind::Revision, format!("{id}.{name}"), set_value(resource, ValueList::Meta, name, None)));
     }
     for option in meta_attributes(resource.name()) {
@@ -107,6 +108,12 @@ fn may_have_instances(ties: &Ties<'_>, clone: ElementRef<'_>, present: Option<&s
     value.parse().is_ok_and(|new: usize| new >= old)
         || ties.aims.iter().any(is_placed)
         || ids_in(clone).any(|id| ties.may_go_down(id))
+}
+
+/// Without its number, a clone runs on each node. Who asks for it on one more node doesn't want that.
+fn may_run_everywhere(ties: &Ties<'_>, instances: &str) -> bool {
+    let places = ties.aims.iter().filter(|aim| matches!(aim, Aim::Place { is_wanted: true, .. })).count();
+    places == 0 || !instances.parse().is_ok_and(|count: usize| count.saturating_add(places) < ties.cluster.nodes.len())
 }
 
 /// Whether somebody could mean to give a resource a setting that it lacks. Some would help only by upsetting a tie between nodes, or by
