@@ -40,6 +40,7 @@ pub mod remote;
 pub mod remoted;
 mod restart_check;
 mod sbd;
+mod self_checks;
 pub mod server;
 mod shared_reads;
 pub mod startup;

@@ -39,7 +39,7 @@ use crate::observability::{
 use crate::release::{self, RunningInstances};
 use crate::sbd::Sbd;
 use crate::server::{Ending, PacemakerSockets, SbdLink, Server};
-use crate::{helpers, memory, open_files, other_manager, preflight, restart_check, usage};
+use crate::{helpers, memory, open_files, other_manager, preflight, restart_check, self_checks, usage};
 
 /// The variable that says in which state the node joins (NODE-38).
 const START_STATE: &str = "PCMK_node_start_state";
@@ -485,6 +485,9 @@ async fn start(options: &Options, program: Option<PathBuf>) -> Result<Daemon, St
         // The daemon has also ended if the sender was dropped.
         let _ = stop.await;
     }));
+    if node.clustered().is_some() {
+        self_checks::start(name.clone(), inspections.clone(), inbox.clone(), executor.examiner());
+    }
     tokio::spawn(IncidentReporter::new(inspections, inbox.clone(), incident_alerts, records).run());
     let runtime = RuntimeWriter::start(instances, tickets, attributes, releasing);
     memory::lock_if_protected();

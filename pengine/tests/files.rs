@@ -183,3 +183,21 @@ fn scripts_are_read_as_guides_print_them() {
     }
     show(format!("crm configure <<END\n{commands}\nprimitive c Dummy params fake=$NAME\nEND"), 65, &["shell"]);
 }
+
+#[test]
+fn a_text_that_is_no_cib_is_not_called_xml() {
+    for (words, status, part) in [
+        (["check", "blank-after-backslash.crm"], 2, "the empty line above it"),
+        (["check", "editor-line-first.crm"], 1, "no-fencing"),
+        (["check", "quorum-settings.conf"], 2, "this is corosync.conf"),
+    ] {
+        assert!(!assert_says(&words, status, &[part]).contains("XML"));
+    }
+    assert!(pengine(&["explain", "quorum-settings.conf"]).1.contains("this is corosync.conf"));
+}
+
+#[test]
+fn two_nodes_with_a_quorum_device_do_not_fence_each_other() {
+    assert_says(&["check", "report-with-quorum-device"], 0, &["nothing found"]);
+    assert_says(&["explain", "report-with-quorum-device"], 0, &["The cluster has no problems"]);
+}

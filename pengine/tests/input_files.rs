@@ -69,6 +69,11 @@ fn explain_tells_a_file_from_a_resource() {
     let (status, _, message) = pengine(folder.path(), "explain a.xml web");
     assert_eq!((status, &*message), (64, "error: the resource comes before the file: pengine explain web a.xml\n"));
     assert_eq!(pengine(folder.path(), "explain web --action web_start_0 -x a.xml").0, 64);
+    fs::create_dir(folder.path().join("report")).unwrap();
+    for copy in ["saved", "report/cib.xml"] {
+        fs::write(folder.path().join(copy), CIB).unwrap();
+    }
+    assert_eq!(["explain saved", "explain report"].map(|command| pengine(folder.path(), command).0), [0, 0]);
 }
 
 #[test]
@@ -78,7 +83,6 @@ fn a_file_in_another_encoding_is_saved_in_utf_8() {
     for bytes in [
         [b"<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>\n", latin.as_slice()].concat(),
         utf_16(&format!("\u{feff}<?xml version=\"1.0\" encoding=\"UTF-16\"?>\r\n{CIB}")),
-        utf_16(CIB),
         format!("\u{feff}{CIB}").into_bytes(),
     ] {
         let folder = folder_with("a.xml", bytes);
@@ -107,7 +111,6 @@ fn a_file_of_another_kind_is_named() {
     for (file, message) in [
         (".", "this is a directory; name a file in it"),
         ("a.xml", "there is no such file, but there is a.xml.bz2"),
-        ("a.xml.bz2", "this is not packed, so the name of the file must not end in .bz2"),
         ("empty.xml", "this is empty"),
         ("-", "this is empty"),
     ] {
@@ -166,6 +169,7 @@ fn texts_of_other_tools_get_advice() {
         ("[root@oak ~]# pcs resource create web Dummy\n", "these are commands of pcs; run 'pcs cluster cib"),
         ("Resources:\n  Resource: web (class=ocf provider=heartbeat type=Dummy)\n", "the output of 'pcs config'"),
         ("Cluster Summary:\n  * Current DC: elm\n", "run 'cibadmin --query"),
+        ("totem {\n    version: 2\n}\n", "this is corosync.conf"),
         ("Node List:\n  * Online: [ elm oak ]\n", "run 'cibadmin --query"),
     ] {
         fs::write(folder.path().join("pasted"), text).unwrap();
@@ -174,6 +178,18 @@ fn texts_of_other_tools_get_advice() {
             let (status, _, errors) = pengine(folder.path(), command);
             assert!(status != 0 && errors.contains(advice), "{command}: {errors}");
         }
+    }
+}
+
+#[test]
+fn only_xml_gets_a_message_about_xml() {
+    for (text, status, part) in [
+        ("crm configure edit\nnode oak\nproperty stonith-enabled=false\n", 0, "nothing found"),
+        ("primitive vip IPaddr2 \\\n\n  op monitor interval=10s\n", 2, "the empty line above it"),
+        ("Welcome to oak!\n<cib/>\n", 2, "If other output comes before it"),
+    ] {
+        let (found, output, errors) = pengine(folder_with("pasted", text).path(), "check pasted");
+        assert!(found == status && (output + &errors).contains(part) && !errors.contains("XML"), "{text}: {errors}");
     }
 }
 

@@ -178,3 +178,67 @@ fn a_loop_is_named_with_its_ways_out() {
     assert_answer("failover-goes-in-circles", &["audit"], 1, &parts);
     assert_says(&["history", "../questions/failover-goes-in-circles"], 0, &["This is a loop"]);
 }
+
+/// Asks about a resource or a node in the support bundle `questions/NAME`.
+#[track_caller]
+fn assert_answer_from_logs(name: &str, subject: &str, parts: &[&str]) -> String {
+    let words = ["explain", subject, &format!("../questions/{name}")];
+    let (_, json) = pengine(&[&words[..], &["--output-as=json"]].concat());
+    let answer = serde_json::Deserializer::from_str(&json).into_iter::<Value>().next().unwrap().unwrap();
+    assert_valid("explain", &answer, name);
+    assert_says(&words, 0, parts)
+}
+
+#[test]
+fn a_tie_goes_to_the_node_with_fewer_resources() {
+    assert_answer("always-on-second-node", &["explain", "job"], 0, &["the same score", "fewer resources", "a score of 1 on oak"]);
+}
+
+#[test]
+fn a_missing_agent_has_to_be_installed() {
+    assert_answer(
+        "drbd-agent-missing",
+        &["explain", "disk-clone"],
+        0,
+        &["is not installed", "install the package", "cleanup disk"],
+    );
+}
+
+#[test]
+fn a_pending_node_holds_up_a_start() {
+    let parts = ["the manager has not joined", "start the cluster manager there", "node-pending-timeout"];
+    assert_answer("pending-node-blocks-start", &["explain", "vip"], 0, &parts);
+}
+
+#[test]
+fn two_bans_of_a_partner_prevent_a_promotion() {
+    let parts = ["cli-ban-app-on-elm", "primary-with-app", "What helps", "then db is promoted"];
+    assert_answer("two-moves-no-primary", &["explain", "db-clone"], 0, &parts);
+}
+
+#[test]
+fn a_primary_below_its_threshold_is_recovered_in_place() {
+    assert_answer_from_logs("killed-primary-comes-back", "db-clone", &["migration-threshold=5", "With migration-threshold=1"]);
+}
+
+#[test]
+fn a_shutdown_takes_the_disks_before_the_cluster_has_stopped() {
+    assert_answer_from_logs("iscsi-stops-before-cluster", "elm", &["logged out of iSCSI", "resource-agents-deps.target"]);
+}
+
+#[test]
+fn a_quorum_device_without_its_server_gives_no_vote() {
+    let text = assert_answer_from_logs("quorum-device-down", "site", &["1 of 3 votes, and needs 2", "start corosync-qnetd"]);
+    assert!(!text.contains("two_node") && !text.contains("wait_for_all"), "{text}");
+}
+
+#[test]
+fn a_failed_probe_leads_to_a_stop_that_the_agent_lacks() {
+    let parts = ["The probe of gateway failed", "doesn't implement the action stop", "answer 'not running'"];
+    assert_answer_from_logs("stop-not-implemented", "elm", &parts);
+}
+
+#[test]
+fn a_watchdog_resets_a_node_that_waits_for_the_quorum_device() {
+    assert_answer_from_logs("survivor-resets-itself", "oak", &["The watchdog has reset oak", "longer than the sync_timeout"]);
+}

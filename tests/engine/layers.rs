@@ -93,6 +93,7 @@ const DAEMON: &[&str] = &[
     "membership",
     "server",
     "observability",
+    "self_checks",
     "sbd",
     "remote",
     "remoted",

@@ -33,7 +33,8 @@ impl Setup {
     ///
     /// [`FileError`].
     pub fn read(file: &Path) -> Result<Self, FileError> {
-        let text = pengine_host::files::read(file).map_err(|error| vec![error.to_string()]);
+        let text =
+            pengine_host::files::read(file).map(pengine::crm_language::pasted::tidy).map_err(|error| vec![error.to_string()]);
         let cib = text.and_then(cib_of).map_err(|reasons| FileError { file: file.to_owned(), reasons })?;
         Ok(Self { cib, past: Past::None })
     }

@@ -84,7 +84,7 @@ impl PacemakerFile {
         if !is_edited || saved.as_deref().and_then(for_clients).is_some_and(|text| text.as_bytes() == bytes) {
             return Ok(saved);
         }
-        let text = match pengine_host::files::text(bytes) {
+        let text = match pengine_host::files::text(&bytes) {
             Ok(text) => text,
             Err(error) => return Ok(ignore(&file, &error, saved)),
         };

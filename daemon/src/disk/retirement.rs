@@ -32,7 +32,7 @@ pub(crate) fn forget_secrets(state: &Path, agents: &AgentCatalog) -> io::Result<
 
 fn mask_input(inputs: &Path, path: &Path, agents: &AgentCatalog) -> io::Result<()> {
     let (modified, bytes) = (fs::metadata(path)?.modified()?, fs::read(path)?);
-    let Some(cib) = files::unpacked_text(path, bytes).ok().and_then(|text| Cib::parse(text).ok()) else {
+    let Some(cib) = files::text(&bytes).ok().and_then(|text| Cib::parse(text).ok()) else {
         // Nothing can use a damaged input, but a password in it may still be legible.
         return folder::remove(path);
     };

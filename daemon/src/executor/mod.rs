@@ -13,6 +13,7 @@ mod dispatch;
 mod earlier_calls;
 mod environment;
 mod evidence;
+mod examiner;
 mod exits;
 mod files_of_0_1_2;
 mod folders;
@@ -67,6 +68,8 @@ use self::concurrency::ConcurrencyLimits;
 use self::earlier_calls::Leftovers;
 use self::evidence::Collector;
 pub(crate) use self::evidence::Sharing;
+pub(crate) use self::examiner::Examiner;
+use self::examiner::Operations;
 use self::exits::Exits;
 use self::known_secrets::KnownSecrets;
 pub(crate) use self::launch::running_program;
@@ -115,6 +118,7 @@ struct Context {
     /// Not set if nobody keeps the evidence on failures.
     evidence: OnceLock<Arc<Collector>>,
     limits: ConcurrencyLimits,
+    operations: Operations,
     metadata: MetadataCache,
     systemd: Systemd,
     /// The fence devices that were started.
@@ -182,6 +186,7 @@ impl Executor {
             runner,
             memos,
             limits: ConcurrencyLimits::new(settings.most_at_once),
+            operations: Operations::default(),
             metadata: MetadataCache::default(),
             systemd: Systemd::new(settings.bus.clone(), settings.unit_additions.clone()),
             devices: Mutex::default(),
@@ -227,12 +232,24 @@ impl Executor {
         let context = Arc::clone(&self.context);
         context.exits.before(&call);
         systemd::boot::guard(&context, &call);
+        let is_operation = call.interval_ms == 0;
+        if is_operation {
+            context.operations.begin();
+        }
         tokio::spawn(async move {
             let result = context.handle(&call, cancelled).await;
+            if is_operation {
+                context.operations.end();
+            }
             context.exits.after(&context, &call, &result);
             tracing::debug!(resource = call.resource, action = call.action, ?result, "call ended");
             context.inbox.send(Input::CallEnded(call.id, result)).await;
         });
+    }
+
+    /// The way to check what this node could run.
+    pub(crate) fn examiner(&self) -> Examiner {
+        Examiner(Arc::clone(&self.context))
     }
 
     /// Cancels a call that has not ended. An event still brings its result.

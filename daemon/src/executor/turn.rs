@@ -88,19 +88,25 @@ impl Context {
                 "{path} can't be run: it is empty, or neither a script nor a program"
             )));
         }
-        let metadata = self.metadata.take(&self.settings, &call.agent, &call.action, file.as_ref()).await;
-        if let Some((metadata, true)) = &metadata {
-            // Only one call gets this to send, and it may be cancelled while the inbox is full.
-            let (inbox, event) = (self.inbox.clone(), Input::MetadataRead(call.agent.clone(), metadata.clone()));
-            drop(tokio::spawn(async move { inbox.send(event).await }).await);
-        }
+        let metadata = self.metadata_for(call, file.as_ref()).await;
         let mut permit = Permit::default();
         if !self.is_resumed(call) {
             self.leftovers.wait_for(&call.resource).await;
             let least = if self.exits.has_seen_exit(&call.resource) { Urgency::Recovery } else { Urgency::Routine };
             permit = self.limits.acquire(call, Urgency::of_call(call).max(least)).await;
         }
-        Ok(Turn { permit, file, metadata: metadata.map(|(metadata, _)| metadata) })
+        Ok(Turn { permit, file, metadata })
+    }
+
+    /// The meta-data of a call's agent. The node gets them when they are first read.
+    pub(super) async fn metadata_for(&self, call: &AgentCall, file: Option<&AgentFile>) -> Option<AgentMetadata> {
+        let (metadata, is_new) = self.metadata.take(&self.settings, &call.agent, &call.action, file).await?;
+        if is_new {
+            // Only one call gets this to send, and it may be cancelled while the inbox is full.
+            let (inbox, event) = (self.inbox.clone(), Input::MetadataRead(call.agent.clone(), metadata.clone()));
+            drop(tokio::spawn(async move { inbox.send(event).await }).await);
+        }
+        Some(metadata)
     }
 
     /// Runs the agent. None if it has made way for a fencing, and has to run again afterwards.

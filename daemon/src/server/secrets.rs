@@ -4,7 +4,6 @@
 //! it may answer from its own copy or its own files, and because only it can ask agents which parameters are private.
 
 use std::io;
-use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use base64::Engine as _;
@@ -204,7 +203,7 @@ impl Masking {
 
     fn mask_input(&self, file: &mut InputFile) -> io::Result<()> {
         let packed = BASE64_STANDARD.decode(&file.content).map_err(io::Error::other)?;
-        let xml = files::unpacked_text(Path::new(&file.name), packed).map_err(io::Error::other)?;
+        let xml = files::text(&packed).map_err(io::Error::other)?;
         let cib = Cib::parse(xml).map_err(io::Error::other)?;
         let masked = masked_input(&self.names.clone().with_history(cib.root()), &cib).to_xml();
         file.content = BASE64_STANDARD.encode(GzipPacker::default().pack(&masked)?);

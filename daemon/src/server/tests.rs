@@ -9,7 +9,7 @@ use pengine_control::{
     AgentAnswer, AgentRequest, Change, Client, ClientError, ClusterStatus, Event as ClusterEvent, Happening, NodeChange, Refusal,
     Reply, ReplyDetails, Request, Version,
 };
-use pengine_host::files::unpacked_text;
+use pengine_host::files;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::sync::{broadcast, oneshot};
 use tokio::task::JoinHandle;
@@ -211,7 +211,7 @@ async fn only_writers_get_the_passwords_in_the_inputs_of_other_nodes() {
         let line = peer.line().await;
         let details: ReplyDetails = serde_json::from_str(&line).unwrap();
         let file = &details.inputs[0].files[0];
-        let input = unpacked_text(Path::new(&file.name), BASE64_STANDARD.decode(&file.content).unwrap()).unwrap();
+        let input = files::text(&BASE64_STANDARD.decode(&file.content).unwrap()).unwrap();
         assert!(line.contains(password) && input.contains(password), "{line}\n{input}");
     }
 }

@@ -12,8 +12,8 @@ use pengine_host::files::NewFile;
 use super::answer;
 use super::input::InputArgs;
 use super::output::print_warning;
-use super::situation::with_votes_of_report;
 use super::socket::SocketArg;
+use super::votes::note_votes;
 use super::{CommandError, parallel, real_now, status};
 
 const EXAMPLES: &str = "\
@@ -174,11 +174,11 @@ pub(super) fn run(args: &AuditArgs, socket: &SocketArg) -> Result<u8, CommandErr
     if let Some(unknown) = args.accept_loss.iter().find(|name| resources().all(|at| at.id() != Some(name))) {
         return Err(CommandError::new(status::USAGE, format_args!("--accept-loss: there is no resource '{unknown}'")));
     }
-    let audit = Audit::begin_with(&cib, &settings, &with_votes_of_report(args.premises(), args.quorum.is_some(), &source))
-        .map_err(|error| {
-            let status = if args.premises() == Premises::default() { status::UNUSABLE } else { status::USAGE };
-            CommandError::new(status, format_args!("{}: {error}", source.name()))
-        })?;
+    let premises = note_votes(&source, &mut cib, args.premises());
+    let audit = Audit::begin_with(&cib, &settings, &premises).map_err(|error| {
+        let status = if args.premises() == Premises::default() { status::UNUSABLE } else { status::USAGE };
+        CommandError::new(status, format_args!("{}: {error}", source.name()))
+    })?;
     let mut scenarios = audit.scenarios(args.depth.into());
     scenarios.retain(|scenario| args.includes(scenario));
     let reports = parallel::map(&scenarios, args.jobs, "scenarios", |scenario| audit.carry_out(scenario))?;

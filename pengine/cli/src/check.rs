@@ -6,6 +6,7 @@ use annotate_snippets::{Annotation, AnnotationKind, Level, Renderer, Snippet};
 use clap::Args;
 use pengine::Severity;
 use pengine::agent::SourceText;
+use pengine::audit::Premises;
 use pengine::check::{Code, Finding, Findings, Place, check_language, check_parsed, is_part_without_fencing, unmonitored};
 use pengine::cib::{EditableCib, ElementRef};
 use pengine::crm_language::is_language;
@@ -19,6 +20,7 @@ use super::language_errors::lines_around;
 use super::output::{print_note, print_remark, wants_colour};
 use super::pasted::{is_lone_configuration, whole_cib};
 use super::socket::SocketArg;
+use super::votes::note_votes;
 use super::{CommandError, real_now, status};
 
 const EXAMPLES: &str = "\
@@ -72,7 +74,8 @@ pub(super) fn run(args: &CheckArgs, socket: &SocketArg) -> Result<u8, CommandErr
     let refused = |errors: Vec<_>| unreadable(source.language_failure(&text, &errors));
     let in_language = is_language(&text).then(|| check_language(&text, real_now())).transpose().map_err(refused)?;
     let reported: Vec<usize> = in_language.iter().flat_map(|found| &found.findings).map(|at| at.place.span.start).collect();
-    let cib = source.parse_checked(text.clone(), &reported).map_err(unreadable)?;
+    let mut cib = source.parse_checked(text.clone(), &reported).map_err(unreadable)?;
+    note_votes(&source, &mut cib, Premises::default());
     let now = EffectiveTime::of(&cib, None, real_now()).now;
     let mut found = match in_language {
         Some(found) => found,

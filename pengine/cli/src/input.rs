@@ -1,5 +1,5 @@
-//! Reading CIBs from files, standard input and the running cluster. Here bytes become a [`Cib`]: `pengine_host::files` reads, unpacks and decodes them and refuses
-//! files of other kinds, and [`Source::parse`] recognises XML and the configuration language.
+//! Reading CIBs from files, standard input and the running cluster. Here bytes become a [`Cib`]: `pengine_host::files` reads, unpacks and decodes them, and
+//! [`Source::parse`] recognises XML and the configuration language.
 
 use std::io::{self, IsTerminal};
 use std::os::unix::fs::MetadataExt as _;
@@ -15,7 +15,7 @@ use pengine_host::pacemaker::{Report, SavedInput};
 use pengine_host::time_zone::with_assumed_zone;
 
 use super::output::{print_note, print_warning};
-use super::pasted::{ForeignText, is_lone_configuration, tidy, whole_cib};
+use super::pasted::{ForeignText, is_lone_configuration, is_xml, tidy, whole_cib};
 use super::socket::SocketArg;
 use super::{CommandError, language_errors, real_now, running_cluster, standard_input, status};
 
@@ -25,7 +25,7 @@ const NAMED_INPUTS: usize = 3;
 /// The CIB that a command reads.
 #[derive(Debug, Args)]
 pub(super) struct InputArgs {
-    /// Read the CIB from this file; `-` is standard input; .bz2, .gz and .xz files are decompressed [default: the running cluster,
+    /// Read the CIB from this file; `-` is standard input; compressed input is decompressed [default: the running cluster,
     /// or a CIB that is piped to this command]
     #[arg(value_name = "FILE")]
     file: Option<PathBuf>,
@@ -80,6 +80,12 @@ enum InputError {
     /// The text comes from another tool.
     #[error(transparent)]
     Foreign(#[from] ForeignText),
+    /// The text is of no known kind.
+    #[error(
+        "this is neither a CIB, which begins with '<', nor a configuration in crm syntax, which begins with a command such as 'node' or \
+         'primitive'. If other output comes before it, remove that"
+    )]
+    Unknown,
     /// The configuration is larger than pengine supports.
     #[error(transparent)]
     PastLimit(#[from] Excess),
@@ -90,7 +96,7 @@ impl InputError {
     fn status(&self) -> u8 {
         match self {
             Self::Cib(CibError::NoCibElement { .. } | CibError::UnknownSchema { .. }) | Self::PastLimit(_) => status::UNUSABLE,
-            Self::Read(_) | Self::Foreign(_) | Self::Cib(_) => status::UNREADABLE,
+            Self::Read(_) | Self::Foreign(_) | Self::Unknown | Self::Cib(_) => status::UNREADABLE,
         }
     }
 }
@@ -115,7 +121,7 @@ impl Source {
         }
     }
 
-    /// Whether the file name is that of a compressed file.
+    /// Whether the file is compressed, or is named so.
     pub(super) fn is_compressed(&self) -> bool {
         matches!(self, Self::File(path) if pengine_host::files::is_packed(path))
     }
@@ -192,7 +198,7 @@ impl Source {
             warnings.retain(|warning| !reported.contains(&warning.span.start));
             language_errors::warn(&text, &self.name(), &warnings);
             cib
-        } else if is_lone_configuration(&text) || ForeignText::of(&text).is_some() {
+        } else if is_lone_configuration(&text) || !is_xml(&text) {
             self.parse_editable(&text)?
         } else {
             return Cib::parse(text).map(with_assumed_zone).map_err(|error| self.failure(error));
@@ -210,6 +216,8 @@ impl Source {
             parse(text).map(|(cib, _)| cib).map_err(|errors| self.language_failure(text, &errors))
         } else if let Some(foreign) = ForeignText::of(text) {
             Err(self.foreign_failure(foreign, text))
+        } else if !is_xml(text) {
+            Err(self.failure(InputError::Unknown))
         } else if is_lone_configuration(text) {
             EditableCib::parse(&whole_cib(text)).map_err(|error| self.failure(error))
         } else {

@@ -36,6 +36,7 @@ mod socket;
 mod standard_input;
 mod test;
 mod time;
+mod votes;
 mod word_order;
 
 use std::ffi::OsString;

@@ -51,3 +51,15 @@ pub(super) fn logs(report: &Path) -> Vec<(PathBuf, String)> {
 pub(super) fn corosync_conf(report: &Path) -> Option<(PathBuf, String)> {
     texts(report, "corosync.conf", |path| name_of(path) == "corosync.conf").into_iter().find(|(_, text)| !text.trim().is_empty())
 }
+
+/// The outputs of `corosync-quorumtool -s`.
+pub(super) fn quorum_states(report: &Path) -> Vec<(PathBuf, String)> {
+    texts(report, "corosync's votes", |path| ["corosync.quorum", "quorumtool"].iter().any(|part| name_of(path).contains(part)))
+}
+
+/// The copies of `/etc/sysconfig/sbd` or `/etc/default/sbd`.
+pub(super) fn sbd_settings(report: &Path) -> Vec<(PathBuf, String)> {
+    let mut found = texts(report, "the settings of sbd", |path| name_of(path) == "sbd");
+    found.retain(|(_, text)| text.contains("SBD_"));
+    found
+}

@@ -14,9 +14,10 @@ use pengine_control::Evidence;
 use pengine_controller::verdict::evidence_on;
 
 use super::input::Source;
-use super::output::{print_note, print_warning};
+use super::output::print_note;
 use super::pasted::is_lone_configuration;
 use super::socket::SocketArg;
+use super::votes::note_votes;
 use super::{CommandError, answer, corosync_conf, evidence, failure_logs, report_files, status};
 
 /// A cluster, and the source that may know more than its CIB.
@@ -44,7 +45,7 @@ impl Situation {
             cib = source.parse(editable.to_xml())?;
         }
         let (settings, premises) =
-            (answer::settings(&source, &mut cib, datetime), with_votes_of_report(Premises::default(), false, &source));
+            (answer::settings(&source, &mut cib, datetime), note_votes(&source, &mut cib, Premises::default()));
         if !is_assumed {
             return Ok(Self { source, cluster: outcome::Situation::recorded(cib, settings, premises), logs: OnceCell::new() });
         }
@@ -131,20 +132,4 @@ fn lacks_state(text: &str, cib: &Cib) -> bool {
 
 pub(super) fn unusable(source: &Source, error: impl std::fmt::Display) -> CommandError {
     CommandError::new(status::UNUSABLE, format_args!("{}: {error}", source.name()))
-}
-
-/// The premises of the command line, and the votes in the corosync.conf of a report.
-pub(super) fn with_votes_of_report(given: Premises, is_quorum_given: bool, source: &Source) -> Premises {
-    let Some((path, text)) = source.report().and_then(report_files::corosync_conf) else { return given };
-    let conf = match corosync_conf::Section::parse(&text) {
-        Ok(conf) => conf,
-        Err(error) => {
-            print_warning(format_args!("the votes in {} are ignored: {error}", path.display()));
-            return given;
-        }
-    };
-    let premises = conf.voters().fold(given, Premises::voter);
-    let needed = conf.nodes_for_quorum().filter(|_| !is_quorum_given);
-    needed.iter().for_each(|_| print_note(format_args!("the quorum is that of {}", path.display())));
-    needed.into_iter().fold(premises, Premises::quorum)
 }

@@ -75,7 +75,8 @@ impl Agents {
     }
 
     /// Whether a job needs a remote node that is off, and so gets no answer.
-    pub(crate) fn is_unreachable(&self, job: &Job) -> bool {
+    #[must_use]
+    pub fn is_unreachable(&self, job: &Job) -> bool {
         match job.work() {
             Work::Start { resource, .. } | Work::MigrateFrom { resource, .. } if self.dead_remotes.contains(&**resource) => true,
             work => work.resource().is_some() && self.dead_remotes.contains(work.node()),
@@ -203,6 +204,14 @@ impl Agents {
             Outcome::Stopped => self.active.remove(&place),
             found => self.active.insert(place, found),
         };
+    }
+
+    /// Makes the instance of a primitive on a node fail. Returns it, or nothing if none is active there.
+    pub fn break_instance(&mut self, primitive: &str, node: &str) -> Option<Place> {
+        let (place, _) = self.instances(base_name(primitive)).find(|((_, own), _)| own == node)?;
+        let place = place.clone();
+        self.set(place.clone(), Outcome::failed("it has crashed"));
+        Some(place)
     }
 
     /// The active instances of a primitive, each with what a monitor would find.

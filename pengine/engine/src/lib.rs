@@ -37,7 +37,7 @@ pub use analysis::resource_settings::ResourceSettings;
 pub use analysis::utilization::{Load, Utilization};
 #[cfg(feature = "check")]
 pub use analysis::{agent_records::AgentRecords, data_guards::guards_of_removed};
-pub use analysis::{audit, careful, comparison, explain, fencing, interruption, record, wanted};
+pub use analysis::{audit, careful, comparison, explain, fencing, interruption, readiness, record, votes, wanted};
 pub use base::limits::{Excess, Limit, Limits};
 #[cfg(feature = "count-passes")]
 pub use base::passes::Passes;
@@ -77,7 +77,7 @@ pub mod roll {
 /// The search for changes that make a cluster do what somebody expects. The controller has the language of expectations.
 pub mod search {
     pub use crate::analysis::search::{
-        Act, Aim, Course, Danger, Effort, Events, Expectations, Future, Hold, Miss, Places, SideEffect, Step,
+        Act, Aim, Course, Danger, Effort, Events, Expectations, Future, Hold, Miss, Places, ResourceFailure, SideEffect, Step,
     };
     #[cfg(feature = "check")]
     pub use crate::report::explain::why_not::{Judged, Solution, WhyNot};
@@ -88,8 +88,8 @@ pub mod search {
 pub mod history {
     // The programs of this project share the action log. It is no part of the API.
     pub use crate::report::history::{
-        ActionLog, Actions, Clues, Departure, Ending, Incident, LogEntry, LogEvent, LogLine, LoggedFencing, LoggedOperation,
-        Passage, PastChange, PastFencing,
+        ActionLog, Actions, Clues, Departure, DownLink, Ending, Incident, LogEntry, LogEvent, LogLine, LoggedFencing,
+        LoggedOperation, Passage, PastChange, PastFencing, Reset,
     };
     pub use crate::report::history::{
         Author, Cause, Decision, DecisionDetails, Decisions, History, HistoryEntry, Moment, NodeChange, PlannedChange, Requested,

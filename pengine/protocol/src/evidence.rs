@@ -61,6 +61,8 @@ pub enum ClueSource {
     Absence,
     /// A parameter of the resource.
     Parameters,
+    /// A line of a log about something else that changed on the node shortly before.
+    Earlier,
     /// A source that only a later version knows.
     #[serde(other)]
     Other,
@@ -110,6 +112,7 @@ impl fmt::Display for ClueSource {
             Self::Kernel => out.write_str("kernel"),
             Self::Processes | Self::Absence => out.write_str("processes"),
             Self::Parameters => out.write_str("parameters"),
+            Self::Earlier => out.write_str("just before"),
             Self::Other => out.write_str("another source"),
         }
     }

@@ -108,9 +108,10 @@ pub fn archive(data: &[u8]) {
 ///
 /// If tidying moves a line that it keeps, or changes a CIB that can be read as it is.
 pub fn pasted(data: &[u8]) {
-    let Ok(text) = pengine_host::files::text(data.to_vec()) else { return };
+    let Ok(text) = pengine_host::files::text(data) else { return };
     let tidied = tidy(text.clone());
-    for (before, after) in text.lines().zip(tidied.lines()).filter(|_| !tidied.starts_with("<?")) {
+    let keeps_ends = !tidied.starts_with("<?") && !text.contains('\x1b');
+    for (before, after) in text.lines().zip(tidied.lines()).filter(|_| keeps_ends) {
         assert!(before.ends_with(after), "tidying has made '{after}' of '{before}'");
     }
     assert!(tidied == text || Cib::parse(text).is_err(), "tidying has changed a CIB");

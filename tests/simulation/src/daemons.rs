@@ -323,6 +323,7 @@ impl World {
             device_sync_ms: if let Quorum::Device(sync_ms) = self.site.quorum { Some(sync_ms) } else { None },
             has_exclusive_quorum: self.site.quorum != Quorum::TwoNode,
             cluster_name: Some("simulated".to_owned()),
+            counting: None,
         }
     }
 

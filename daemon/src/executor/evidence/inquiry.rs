@@ -192,7 +192,7 @@ impl Inquiry {
                     "{} is left out of the evidence, because {party} can choose or change that path, but may not read the file",
                     one_line(&path, &self.secrets)
                 ),
-                Finding::Length(_) | Finding::Process { .. } => {}
+                Finding::Length(_) | Finding::Process { .. } | Finding::Present { .. } | Finding::Missing(_) => {}
             }
         }
         Scene { since: watch.since, processes: watch.processes.clone(), files, findings, has_waited_alone }

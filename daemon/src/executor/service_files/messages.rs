@@ -42,6 +42,8 @@ pub(in super::super) enum Wanted {
     Denials { since: SystemTime, until: SystemTime },
     /// The number in a pid file.
     Process,
+    /// Whether it exists, and whether it may be run.
+    Presence,
 }
 
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,6 +55,11 @@ pub(in super::super) enum Finding {
         /// Who but root can have put that number there.
         writers: BTreeSet<Party>,
     },
+    Present {
+        is_executable: bool,
+    },
+    /// Where the file would be, with the symbolic links followed as far as they lead.
+    Missing(PathBuf),
     /// The file was left alone, because this party can choose or change its path, but may not read it.
     Forbidden(Party),
 }

@@ -23,7 +23,7 @@ use tokio::sync::oneshot;
 
 use self::messages::Reply;
 pub(super) use self::messages::{Finding, Length, Party, Task, Wanted};
-pub(super) use self::mounts::mount_points;
+pub(super) use self::mounts::{mount_points, out_of_sight};
 use self::passes::{Closure, Pass, Passes};
 pub(crate) use self::reader::{ARGUMENT, serve};
 use self::readers::Readers;

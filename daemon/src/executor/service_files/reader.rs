@@ -40,7 +40,10 @@ fn answer(request: Request) -> io::Result<Reply> {
     let mut work = Work { closed, reply: Reply::default(), entries_left: MOST_ENTRIES };
     for task in request.tasks {
         match walk(&task.path, &work.closed).and_then(|found| work.carry_out(&task, &found)) {
-            Ok(()) | Err(Obstacle::Unreadable) => {}
+            Err(Obstacle::Missing(place)) if matches!(task.wanted, Wanted::Presence) => {
+                work.reply.findings.push((task.path, Finding::Missing(place)));
+            }
+            Ok(()) | Err(Obstacle::Missing(_) | Obstacle::Unreadable) => {}
             Err(Obstacle::ClosedMount) => work.reply.postponed.push(task),
             Err(Obstacle::Forbidden(party)) => work.reply.findings.push((task.path, Finding::Forbidden(party))),
         }
@@ -69,6 +72,7 @@ impl Work {
             Wanted::Denials { since, until } => {
                 Some(Finding::Text(contents::denials(&found.open_for(&configuration)?, *since, *until)?))
             }
+            Wanted::Presence => Some(Finding::Present { is_executable: found.metadata.mode() & 0o111 != 0 }),
             Wanted::Process => {
                 let writers = found.changers.iter().copied().chain(rights::writers(&found.handle, &found.metadata)).collect();
                 contents::process(&found.open_for(&configuration)?)?.map(|id| Finding::Process { id, writers })

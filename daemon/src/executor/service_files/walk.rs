@@ -19,7 +19,9 @@ const MOST_LINKS: usize = 40;
 /// Why a file is not read.
 #[derive(Debug)]
 pub(super) enum Obstacle {
-    /// It is missing or no regular file, or the system refuses.
+    /// Nothing is at this place, to which its path leads.
+    Missing(PathBuf),
+    /// It is no regular file, or the system refuses.
     Unreadable,
     ClosedMount,
     /// This party can choose or change its path, but may not read it.
@@ -68,7 +70,12 @@ pub(super) fn walk(path: &Path, closed: &BTreeSet<PathBuf>) -> Result<Found, Obs
         if closed.contains(&place) {
             return Err(Obstacle::ClosedMount);
         }
-        let (handle, metadata) = step(&found.handle, &name)?;
+        let (handle, metadata) = match step(&found.handle, &name) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                return Err(Obstacle::Missing(std::iter::once(&place).chain(rest.iter().rev()).collect()));
+            }
+            stepped => stepped?,
+        };
         if name.is_relative() {
             found.changers.extend(rights::replacers(&found.handle, &found.metadata, &metadata));
             found.is_reachable_for_all &= Mode::from_raw_mode(found.metadata.mode()).contains(Mode::XOTH);

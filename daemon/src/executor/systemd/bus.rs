@@ -18,6 +18,9 @@ const ABSENCES: [&str; 7] = ["ServiceUnknown", "NameHasNoOwner", "NoReply", "Dis
 const OVERLOAD: &str = "LimitsExceeded";
 pub(super) const NO_SUCH_UNIT: &str = "org.freedesktop.systemd1.NoSuchUnit";
 
+/// The program of a command, its arguments, and whether it may fail. The rest is about its last run.
+type UnitCommand = (String, Vec<String>, bool, u64, u64, u64, u64, u32, i32, i32);
+
 /// A reply that we give in the place of systemd.
 #[derive(Debug, zbus::DBusError)]
 #[zbus(prefix = "org.freedesktop.systemd1")]
@@ -59,6 +62,10 @@ pub(super) trait Unit {
     fn drop_in_paths(&self) -> zbus::Result<Vec<String>>;
     #[zbus(property)]
     fn after(&self) -> zbus::Result<Vec<String>>;
+    #[zbus(property)]
+    fn requires(&self) -> zbus::Result<Vec<String>>;
+    #[zbus(property)]
+    fn wants(&self) -> zbus::Result<Vec<String>>;
     /// The units that are `PartOf=` this one.
     #[zbus(property)]
     fn consists_of(&self) -> zbus::Result<Vec<String>>;
@@ -81,6 +88,17 @@ pub(super) trait Service {
     fn kind(&self) -> zbus::Result<String>;
     #[zbus(property)]
     fn kill_mode(&self) -> zbus::Result<String>;
+    #[zbus(property)]
+    fn exec_start(&self) -> zbus::Result<Vec<UnitCommand>>;
+    #[zbus(property)]
+    fn exec_start_pre(&self) -> zbus::Result<Vec<UnitCommand>>;
+    /// Each path, with whether it may be missing.
+    #[zbus(property)]
+    fn environment_files(&self) -> zbus::Result<Vec<(String, bool)>>;
+    #[zbus(property)]
+    fn root_directory(&self) -> zbus::Result<String>;
+    #[zbus(property)]
+    fn root_image(&self) -> zbus::Result<String>;
     /// Why it has ended last, such as `exit-code` or `timeout`.
     #[zbus(property, name = "Result")]
     fn end(&self) -> zbus::Result<String>;

@@ -4,6 +4,7 @@ pub(super) mod boot;
 mod bus;
 mod changes;
 mod drop_in;
+mod needs;
 mod unit;
 
 use std::io;
@@ -18,6 +19,7 @@ use self::boot::BootGuard;
 use self::bus::{Bus, NO_SUCH_UNIT};
 use self::changes::UnitChanges;
 use self::drop_in::DropIns;
+pub(super) use self::needs::UnitNeeds;
 use self::unit::{POLL_INTERVAL, Unit, not_installed};
 use super::call_limits::CallLimits;
 use super::outcome::{CallOutcome, ocf_status};

@@ -1,15 +1,13 @@
 //! Reads corosync's nodes, times and kind of quorum.
 
+use pengine::votes::{Counting, Device, DeviceState};
 use pengine_controller::core::{CorosyncState, NodeList};
 use pengine_node::term::NodeId;
-use rust_corosync::votequorum::{self, NodeInfoFlags};
+use rust_corosync::votequorum::{self, NodeInfo, NodeInfoFlags};
 use rust_corosync::{CsError, cmap};
 
 use super::nodes::{self, ListedNode};
 use super::{map, votes};
-
-/// The default of `quorum.device.sync_timeout`, in milliseconds.
-const DEVICE_SYNC_MS: u64 = 30_000;
 
 /// Asks corosync how it is set up.
 pub(super) struct StateReader {
@@ -46,16 +44,45 @@ impl StateReader {
         // A device that isn't registered here may still delay the other nodes.
         let has_device = info.flags.contains(NodeInfoFlags::VOTEQUORUM_INFO_QDEVICE_REGISTERED)
             || map::text(&self.map, "quorum.device.model")?.is_some();
-        let sync_ms = map::number(&self.map, "quorum.device.sync_timeout")?.unwrap_or(DEVICE_SYNC_MS);
+        let sync_ms = map::number(&self.map, "quorum.device.sync_timeout")?.unwrap_or(Device::USUAL_SYNC_MS);
         let defaults = CorosyncState::default();
         let state = CorosyncState {
             token_ms: map::number(&self.map, "runtime.config.totem.token")?.unwrap_or(defaults.token_ms),
             consensus_ms: map::number(&self.map, "runtime.config.totem.consensus")?.unwrap_or(defaults.consensus_ms),
             device_sync_ms: has_device.then_some(sync_ms),
             has_exclusive_quorum: votes::is_exclusive(&info, &votes),
+            counting: Some(counting(&self.map, &info, listed, has_device.then_some(sync_ms))?),
             cluster_name: map::text(&self.map, "totem.cluster_name")?,
             ..defaults
         };
         Ok((node_list, state))
     }
+}
+
+/// How votes are counted on this node. `sync_ms` is that of its quorum device.
+fn counting(map: &cmap::Handle, info: &NodeInfo, listed: &[ListedNode], sync_ms: Option<u64>) -> Result<Counting, CsError> {
+    let state =
+        if info.flags.contains(NodeInfoFlags::VOTEQUORUM_INFO_QDEVICE_CAST_VOTE | NodeInfoFlags::VOTEQUORUM_INFO_QDEVICE_ALIVE) {
+            DeviceState::Voting
+        } else if info
+            .flags
+            .contains(NodeInfoFlags::VOTEQUORUM_INFO_QDEVICE_REGISTERED | NodeInfoFlags::VOTEQUORUM_INFO_QDEVICE_ALIVE)
+        {
+            DeviceState::Silent
+        } else {
+            DeviceState::Stopped
+        };
+    let ids = listed.iter().filter_map(|node| Some(node.id?.0.into()));
+    let tie_breaker = Counting::tie_breaker_among(ids, map::text(map, "quorum.auto_tie_breaker_node")?.as_deref())
+        .filter(|_| info.flags.contains(NodeInfoFlags::VOTEQUORUM_INFO_AUTO_TIE_BREAKER));
+    let unequal = listed.iter().filter(|node| node.votes != 1);
+    Ok(Counting {
+        expected: info.highest_expected,
+        needed: info.quorum,
+        weights: unequal.filter_map(|node| Some((node.id?.to_string(), node.votes))).collect(),
+        tie_breaker,
+        device: sync_ms.map(|sync_ms| Device { votes: info.qdevice_votes.max(1), state, sync_ms }),
+        // The coordinator judges the watchdogs itself (STON-12).
+        watchdog_ms: None,
+    })
 }

@@ -1,6 +1,7 @@
 //! Reads and writes corosync.conf: sections with names and values. Lines that aren't changed stay as they were read.
 
 pub(crate) mod node;
+mod votes;
 
 use std::fmt;
 
@@ -211,27 +212,14 @@ impl Section {
             Vec::from_iter(alone.map(|node| format!("{} has a loopback address, where no other node can reach it", node.name)));
         if quorum.and_then(|quorum| quorum.value("provider")).is_none() {
             flaws.push("it names no quorum provider, so the cluster never starts".to_owned());
-        } else if nodes.len() == 2 && self.nodes_for_quorum() == Some(2) {
+        } else if nodes.len() == 2
+            && self.counting().is_some_and(|counting| (counting.expected, counting.needed, counting.tie_breaker) == (2, 2, None))
+        {
             flaws.push(
                 "it has two nodes, and neither two_node nor a quorum device, so one node alone never has quorum".to_owned(),
             );
         }
         flaws
-    }
-
-    /// How many nodes have quorum, with the help of a quorum device. `None` if the votes are not the usual ones.
-    pub(crate) fn nodes_for_quorum(&self) -> Option<usize> {
-        let (quorum, nodes) = (self.section("quorum")?, self.node_sections().count());
-        let has_own_votes = self.node_sections().any(|node| node.number("quorum_votes").is_some_and(|votes| votes != 1));
-        if nodes == 0 || has_own_votes || quorum.value("expected_votes").is_some() || self.has_quorum_flag("auto_tie_breaker") {
-            return None;
-        }
-        Some(match quorum.section("device") {
-            Some(device) if device.section("net").and_then(|net| net.value("algorithm")) == Some("lms") => 1,
-            Some(_) => nodes.div_ceil(2),
-            None if nodes == 2 && self.has_quorum_flag("two_node") => 1,
-            None => nodes / 2 + 1,
-        })
     }
 
     /// Whether the secret key is in the configuration itself.

@@ -26,18 +26,32 @@ pub(super) struct Overview {
     report: StatusReport,
     #[serde(skip)]
     has_events: bool,
+    /// The failures that the cluster would not react to.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    unnoticed: Vec<String>,
 }
 
 impl Overview {
     pub fn of(situation: &Situation, after_events: Option<Prediction>) -> Result<Self, CommandError> {
         let has_events = after_events.is_some();
+        let unnoticed = after_events.iter().flat_map(Prediction::unnoticed_text).collect();
         let Prediction { outcome, end, .. } = after_events.map_or_else(|| situation.prediction(), Ok)?;
         let report = if has_events { StatusReport::predicted(situation, &end) } else { StatusReport::of(situation, &outcome)? };
-        Ok(Self { format: FORMAT, outcome, problems: report.verdict.problems().map(Problem::from).collect(), report, has_events })
+        Ok(Self {
+            format: FORMAT,
+            outcome,
+            problems: report.verdict.problems().map(Problem::from).collect(),
+            report,
+            has_events,
+            unnoticed,
+        })
     }
 
     pub fn to_text(&self) -> String {
-        let (outcome, problems) = (self.outcome.to_text(Tense::Future), self.report.problems(Palette::of_process()));
+        let (mut outcome, problems) = (self.outcome.to_text(Tense::Future), self.report.problems(Palette::of_process()));
+        for sentence in &self.unnoticed {
+            outcome = format!("{outcome}\n{sentence}");
+        }
         let lead = match (self.has_events, self.outcome == Outcome::default()) {
             (true, _) if problems.is_empty() => outcome,
             (true, _) => format!("{outcome}\n\n'pengine status' would then show the following."),

@@ -7,9 +7,10 @@ mod subject;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
+use pengine::Cib;
 use pengine::explain::{ActionReport, Tool, explain_action};
 use pengine::report::fencing_caveats;
-use pengine::search::{Events, WhyNot};
+use pengine::search::{Events, ResourceFailure, WhyNot};
 use pengine::simulate::{Injections, TicketChange};
 use pengine_controller::scenario::Question;
 
@@ -28,6 +29,8 @@ Examples:
     pengine explain cib.xml
   What would happen if n1 failed?
     pengine explain --node-fail n1
+  What would happen if the primary of db failed?
+    pengine explain --resource-fail db
   Why is web on its node in the running cluster, and what would move it?
     pengine explain web
   The same for a file:
@@ -86,7 +89,7 @@ pub struct ExplainArgs {
     events: EventArgs,
 }
 
-/// What happens before the question is answered. These are the events of `pengine simulate`.
+/// What happens before the question is answered. Most are the events of `pengine simulate`.
 #[derive(Debug, Args)]
 #[command(next_help_heading = "What if these events happen first")]
 #[group(conflicts_with_all = ["action", "diff"], multiple = true)]
@@ -100,6 +103,9 @@ struct EventArgs {
     /// A node fails
     #[arg(long, value_name = "NODE")]
     node_fail: Vec<String>,
+    /// A running resource fails, and its own monitor finds that; without a node, the primary of a promotable clone fails
+    #[arg(long, value_name = "RESOURCE[@NODE]", value_parser = resource_failure)]
+    resource_fail: Vec<ResourceFailure>,
     /// An operation has had this result: RESOURCE_TASK_INTERVAL@NODE=STATUS
     #[arg(long, value_name = "OPSPEC")]
     op_inject: Vec<String>,
@@ -145,8 +151,17 @@ impl EventArgs {
         };
         let mut events = Events::default();
         (events.injections, events.failures) = (injections, self.op_fail.clone());
+        events.resource_failures.clone_from(&self.resource_fail);
         events
     }
+}
+
+fn resource_failure(text: &str) -> Result<ResourceFailure, &'static str> {
+    let (resource, node) = text.split_once('@').map_or((text, None), |(resource, node)| (resource, Some(node)));
+    if resource.is_empty() || node == Some("") {
+        return Err("write a resource, such as 'web', or a resource and its node, such as 'db@n1'");
+    }
+    Ok(ResourceFailure { resource: resource.to_owned(), node: node.map(str::to_owned) })
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -210,12 +225,18 @@ impl ExplainArgs {
         let usage = |problem: &str| Err(CommandError::new(status::USAGE, problem));
         let resource = self.resource.as_deref();
         if let (Some(word), Some(second)) = (resource, self.input.by_position())
-            && is_file_name(word)
+            && (is_file_name(word) || Path::new(word).is_file())
             && !second.exists()
         {
             return usage(&format!("the resource comes before the file: pengine explain {} {word}", second.display()));
         }
-        let file = resource.filter(|word| !self.input.is_given() && is_file_name(word));
+        let lone_word = resource.filter(|_| !self.input.is_given());
+        let file = match lone_word {
+            Some(word) if is_file_name(word) || Path::new(word).exists() && !is_subject(word, &self.input.source(socket)?) => {
+                lone_word
+            }
+            _ => None,
+        };
         match (file, resource, &self.action) {
             (None, Some(word), ..) if !self.expect.is_empty() => {
                 usage(&format!("--expect needs no RESOURCE; if '{word}' is the file, use --xml-file {word}"))
@@ -229,7 +250,14 @@ impl ExplainArgs {
     }
 }
 
-/// Whether a word is a file rather than a resource.
+/// Whether the name of an existing path is also meant for a resource or a node, as for `web` in the directory `/srv`.
+fn is_subject(word: &str, source: &Source) -> bool {
+    // Without a running cluster, the path is all that the word can mean.
+    let names_it = |cib: Cib| cib.root().descendants().any(|at| at.id() == Some(word) || at.attr("uname") == Some(word));
+    *source == Source::StandardInput || source.read().is_ok_and(names_it)
+}
+
+/// Whether a word can only be a file.
 fn is_file_name(word: &str) -> bool {
     let endings = [".xml", ".crm", ".bz2", ".gz", ".xz", ".tar", ".tgz"];
     word == "-" || word.contains('/') || endings.into_iter().any(|ending| word.ends_with(ending))

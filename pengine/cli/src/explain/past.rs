@@ -2,7 +2,7 @@
 
 use pengine::cib::TimeZone;
 use pengine::explain::{Chain, Tool};
-use pengine::history::{Departure, PastChange, PastFencing};
+use pengine::history::{Departure, DownLink, PastChange, PastFencing, Reset};
 use pengine::report::passage::Passage;
 use pengine_control::Evidence;
 use pengine_controller::verdict::evidence_for_causes;
@@ -21,6 +21,10 @@ pub(super) struct Past {
     last_fencings: Vec<Event<PastFencing>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     last_departure: Option<Departure>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    last_reset: Option<Reset>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    down_links: Vec<DownLink>,
     #[serde(skip_serializing_if = "Option::is_none")]
     last_change: Option<Event<PastChange>>,
     #[serde(skip)]
@@ -62,6 +66,7 @@ impl Past {
         let mut logs = FencingLogs::read(if is_live { &own } else { situation.logs() }, cib, &inputs, end);
         let fencings = timeline.last_fencings(node, &logs.fencings, read);
         past.last_departure = timeline.last_departure(node, &fencings);
+        (past.last_reset, past.down_links) = (Reset::last(node, &logs.lines, &fencings), DownLink::all(node, &logs.lines));
         match (fencings.is_empty(), inputs.first()) {
             (true, Some(&(_, since))) if !is_live => {
                 print_note(format_args!("the report shows no fencing of {node} since {}", past.time(since)))
@@ -82,7 +87,7 @@ impl Past {
     /// That is all that matters of a node to a resource which waits for its fencing.
     pub fn with_failed_fencing_only(mut self) -> Self {
         self.last_fencings.retain(|event| event.what.has_failed());
-        Self { last_departure: None, ..self }
+        Self { last_departure: None, last_reset: None, down_links: Vec::new(), ..self }
     }
 
     fn time(&self, seconds: i64) -> String {
@@ -95,7 +100,9 @@ impl Past {
         let departure = self.last_departure.map(|departure| departure.passage(name, clock));
         let fencings = self.last_fencings.iter().rev().flat_map(|event| event.what.passages(clock, event.evidence(), told, tool));
         let change = self.last_change.iter().flat_map(|event| event.what.passages(clock, event.evidence(), told));
-        departure.into_iter().chain(fencings).chain(change).collect()
+        let reset = self.last_reset.iter().flat_map(|reset| reset.passages(name, clock));
+        let links = self.down_links.iter().map(|link| link.passage(name, clock));
+        links.chain(reset).chain(departure).chain(fencings).chain(change).collect()
     }
 }
 

@@ -33,18 +33,28 @@ impl FencingLogs {
         let is_wanted = |line: &&str| line.contains("Operation ") || line.contains("/pe-") || LogLine::is_telling(line);
         let mut all = Vec::new();
         for (path, text) in logs {
-            all.extend(text.lines().filter(is_wanted).filter_map(|line| Some((path, Line::parse_before(line, end)?))));
+            let mut skipped = None;
+            for line in text.lines() {
+                if !is_wanted(&line) {
+                    skipped = Some(line);
+                    continue;
+                }
+                // Whatever comes before a boot tells until when the node was running.
+                let last_sign = skipped.take().filter(|_| LogLine::is_boot(line));
+                let parsed = |(line, is_sign)| Some((path, Line::parse_before(line, end)?, is_sign));
+                all.extend(last_sign.map(|sign| (sign, true)).into_iter().chain([(line, false)]).filter_map(parsed));
+            }
         }
-        let shift = zone(all.iter().map(|(_, line)| line).filter(|line| !line.has_zone), inputs);
+        let shift = zone(all.iter().map(|(_, line, _)| line).filter(|line| !line.has_zone), inputs);
         let (masks, nodes) = (masks_of(cib), node_names(cib));
         let mut found = Self { fencings: Vec::new(), lines: Vec::new(), lacks_zone: false };
-        for (path, line) in &all {
+        for (path, line, is_last_sign) in &all {
             let time = line.time - shift.filter(|_| !line.has_zone).unwrap_or(0);
             let text = Vec::from_iter(masks.hide(&plain(line.text)).split_whitespace()).join(" ");
             found.lacks_zone |= shift.is_none() && !line.has_zone;
             if let Some((node, fencing)) = result_in(&text) {
                 found.add(LogEntry { time, node: node.to_owned(), event: LogEvent::Fencing(fencing) });
-            } else if LogLine::is_telling(&text) {
+            } else if *is_last_sign || LogLine::is_telling(&text) {
                 let file =
                     || path.iter().rev().take(2).collect::<Vec<_>>().into_iter().rev().collect::<PathBuf>().display().to_string();
                 let node = writer_among(&nodes, path, line).or(line.host).map_or_else(file, str::to_owned);
@@ -96,7 +106,8 @@ fn result_in(text: &str) -> Option<(&str, LoggedFencing)> {
     let (operation, result) = text.split_once("Operation ")?.1.split_once(": ")?;
     let (action, target, caller, client) = match Vec::from_iter(operation.split_whitespace())[..] {
         [action, "targeting" | "of", target, "by" | "on", caller, "for", client, ..] => (action, target, Some(caller), client),
-        [action, "targeting" | "of", target, "for", client, ..] => (action, target, None, client),
+        [action, "targeting" | "of", target, "by", "unknown", "node", "for", client, ..]
+        | [action, "targeting" | "of", target, "for", client, ..] => (action, target, None, client),
         _ => return None,
     };
     let (program, origin) = client.split_once('@')?;
@@ -105,6 +116,10 @@ fn result_in(text: &str) -> Option<(&str, LoggedFencing)> {
     let is_id = |(_, id): &(&str, &str)| id.len() == 8 && id.bytes().all(|digit| digit.is_ascii_hexdigit());
     let origin = origin.rsplit_once('.').filter(is_id).map_or(origin, |(node, _)| node);
     let result = result.split(" | ").next()?;
+    // That line follows the real result.
+    if result.contains("too late") {
+        return None;
+    }
     let is_done = result.starts_with("OK");
     let has_timed_out = ["timer expired", "timed out"].iter().any(|words| result.to_lowercase().contains(words));
     let failure = if has_timed_out { Ending::TimedOut } else { Ending::Failed };
@@ -117,4 +132,19 @@ fn result_in(text: &str) -> Option<(&str, LoggedFencing)> {
         ..LoggedFencing::default()
     };
     Some((target, fencing))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_fencing_that_nobody_could_do_has_failed_and_a_late_result_is_none() {
+        let ending = |middle: &str, result: &str| {
+            let line = format!("Operation 'reboot' targeting elm {middle} for pacemaker-controld.7@oak: {result}");
+            result_in(&line).map(|(_, fencing)| (fencing.caller, fencing.result))
+        };
+        assert_eq!(ending("by unknown node", "No such device"), Some((None, Ending::Failed)));
+        assert_eq!(ending("by oak", "Result arrived too late"), None);
+    }
 }

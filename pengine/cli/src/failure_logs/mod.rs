@@ -1,5 +1,6 @@
 //! Finds the lines of a failure's time in logs. That is the evidence where Pacemaker runs, which collects none.
 
+mod changes;
 pub(super) mod fencing;
 mod line;
 
@@ -14,8 +15,8 @@ use pengine::cib::storable::plain;
 use pengine::cib::{ConfiguredResource, ElementRef};
 use pengine::explain::Chain;
 use pengine::{Cib, Masks};
-use pengine_control::{ClueSource, Evidence};
-use pengine_controller::verdict::lines::{clues, is_alarming};
+use pengine_control::{Clue, ClueSource, Evidence};
+use pengine_controller::verdict::lines::{LONGEST, clues, is_alarming};
 use pengine_host::pacemaker::{Report, find_program, output_for};
 
 use self::line::Line;
@@ -62,7 +63,7 @@ fn is_same_host(one: &str, other: &str) -> bool {
 /// The logs of this machine, if one of the failures has happened here.
 pub(super) fn of_this_machine(chains: &[Chain], cib: &Cib) -> Vec<(PathBuf, String)> {
     let failure = host_name().ok().and_then(|host| failures(chains, cib).find(|failure| is_same_host(failure.node, &host)));
-    failure.map(|failure| pacemaker_log().into_iter().chain(journal(failure.span)).collect()).unwrap_or_default()
+    failure.map(|failure| pacemaker_log().into_iter().chain(journal(failure.with_lead())).collect()).unwrap_or_default()
 }
 
 pub(super) fn pacemaker_log() -> Option<(PathBuf, String)> {
@@ -107,7 +108,13 @@ pub(super) fn evidence(chains: &[Chain], cib: &Cib, logs: &[(PathBuf, String)]) 
         (evidence.node, evidence.resource, evidence.operation) =
             (failure.node.into(), failure.resource.into(), failure.operation.into());
         ((evidence.began, evidence.ended), evidence.from_logs) = (failure.span, true);
-        for (path, lines) in failure.lines_in(logs, &nodes) {
+        let mut earlier: Vec<Clue> = Vec::new();
+        for FailureLines { path, own: lines, changes } in failure.lines_in(logs, &nodes) {
+            // One log is enough, because the others repeat its lines.
+            if earlier.is_empty() {
+                let clue = |line: &&str| Clue::new(ClueSource::Earlier, masks.hide(&plain(line)).chars().take(LONGEST).collect());
+                earlier = changes.iter().map(clue).collect();
+            }
             let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
             let mut found =
                 clues(&ClueSource::File { path: plain(&name) }, lines.iter().map(|line| masks.hide(&plain(line))).collect());
@@ -117,14 +124,29 @@ pub(super) fn evidence(chains: &[Chain], cib: &Cib, logs: &[(PathBuf, String)]) 
             });
             evidence.clues.extend(found);
         }
+        earlier.retain(|clue| evidence.clues.iter().all(|known| known.text != clue.text));
+        evidence.clues.splice(..0, earlier);
         (!evidence.clues.is_empty()).then_some(evidence)
     };
     failures(chains, cib).filter_map(of_failure).collect()
 }
 
+/// What one log has on a failure.
+struct FailureLines<'l> {
+    path: &'l Path,
+    /// The lines that may tell its cause.
+    own: Vec<&'l str>,
+    /// Those about other changes shortly before.
+    changes: Vec<&'l str>,
+}
+
 impl Failure<'_> {
-    /// The lines of each log that may tell the cause.
-    fn lines_in<'l>(&self, logs: &'l [(PathBuf, String)], nodes: &[&str]) -> Vec<(&'l Path, Vec<&'l str>)> {
+    /// The time in which a change may have led to it.
+    fn with_lead(&self) -> (i64, i64) {
+        (self.span.0.saturating_sub(changes::LEAD_S), self.span.1)
+    }
+
+    fn lines_in<'l>(&self, logs: &'l [(PathBuf, String)], nodes: &[&str]) -> Vec<FailureLines<'l>> {
         let near = |(path, text): &'l (PathBuf, String)| {
             let is_own = |line: &Line<'_>| {
                 writer_among(nodes, path, line).map_or(path == Path::new(PACEMAKER_LOG), |node| node == self.node)
@@ -141,11 +163,18 @@ impl Failure<'_> {
         };
         let logs: Vec<_> = logs.iter().map(near).collect();
         let shift = self.zone_of(logs.iter().flat_map(|(_, lines)| lines));
-        let is_wanted = |line: &&Line<'_>| {
+        let is_within = |line: &Line<'_>, (since, until): (i64, i64)| {
             let time = if line.has_zone { Some(line.time) } else { shift.map(|shift| line.time - shift) };
-            time.is_some_and(|time| self.covers(time)) && self.is_telling(line)
+            time.is_some_and(|time| (since..=until).contains(&time))
         };
-        logs.iter().map(|(path, lines)| (*path, lines.iter().filter(is_wanted).map(|line| line.text).collect())).collect()
+        let mut found = Vec::new();
+        for (path, lines) in &logs {
+            let own =
+                lines.iter().filter(|line| is_within(line, self.span) && self.is_telling(line)).map(|line| line.text).collect();
+            let recent = Vec::from_iter(lines.iter().filter(|line| is_within(line, self.with_lead())));
+            found.push(FailureLines { path, own, changes: changes::chosen(&recent, |text| self.is_named_in(text)) });
+        }
+        found
     }
 
     fn covers(&self, time: i64) -> bool {

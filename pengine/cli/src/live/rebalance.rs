@@ -7,6 +7,7 @@ use pengine_control::exit_status;
 use pengine_controller::rebalance_change;
 use serde_json::json;
 
+use super::super::output::print_warning;
 use super::super::{CommandError, real_now};
 use super::Daemon;
 use super::change::{ChangeArgs, Submission};
@@ -26,6 +27,7 @@ impl RebalanceArgs {
         let (settings, most) =
             (Settings { now: real_now(), ..Settings::default() }, self.max_moves.map_or(usize::MAX, |most| most as usize));
         let plan = Rebalance::plan(&cib, &settings, most).map_err(|error| CommandError::new(exit_status::FAILED, error))?;
+        plan.warning(&cib, &settings).iter().for_each(print_warning);
         let changes = !plan.is_empty() && !self.change.is_dry_run();
         let end = if plan.is_empty() { "Nothing was changed." } else { self.submit(daemon, &plan)? };
         let line =

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::fencing::WatchdogObstacle;
+use pengine::votes::Counting;
 use serde::{Deserialize, Serialize};
 
 /// How long a daemon sends nothing at most, in milliseconds.
@@ -25,6 +26,9 @@ pub struct CorosyncState {
     /// No two partitions can have quorum at once.
     pub has_exclusive_quorum: bool,
     pub cluster_name: Option<String>,
+    /// How it counts votes on this node.
+    #[serde(default)]
+    pub counting: Option<Counting>,
 }
 
 /// Corosync's own defaults, for a node that was told nothing.
@@ -37,6 +41,7 @@ impl Default for CorosyncState {
             device_sync_ms: None,
             has_exclusive_quorum: false,
             cluster_name: None,
+            counting: None,
         }
     }
 }
@@ -48,7 +53,7 @@ impl CorosyncState {
         if !self.has_exclusive_quorum {
             return Some(WatchdogObstacle::SharedQuorum);
         }
-        (watchdog_ms < self.device_sync_ms?).then_some(WatchdogObstacle::SlowQuorumDevice)
+        WatchdogObstacle::of_quorum_device(watchdog_ms, self.device_sync_ms?)
     }
 
     /// How long corosync delivers nothing after a node has failed, in milliseconds (NODE-43, NODE-44).

@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use pengine::Cib;
 use pengine::agent::{Activity, Reply};
+use pengine::readiness::{CANNOT_RUN, Gap, Unready};
 use pengine::record::ParameterDigest;
 use pengine::transition::Work;
 use pengine::wanted::Shortfall;
 
-use super::attributes::update_attribute;
+use super::attributes::{newest_attribute, update_attribute};
 use super::calls::answer_unrehearsed;
 use super::context::Context;
 use super::document::base_name;
@@ -67,6 +68,8 @@ pub(crate) struct Rehearsal<'o> {
     unreachable: Vec<String>,
     /// The former primaries that their agents have refused to start.
     pub(super) refused: Vec<Place>,
+    /// The starts that have failed because their nodes lack something.
+    pub(super) unready: Vec<Unready>,
 }
 
 impl<'o> Rehearsal<'o> {
@@ -126,6 +129,7 @@ impl<'o> Rehearsal<'o> {
             fenced: Vec::new(),
             unreachable: Vec::new(),
             refused: Vec::new(),
+            unready: Vec::new(),
         };
         // The real core still has to hand these out.
         rehearsal.core.context.take_outputs();
@@ -338,6 +342,13 @@ impl<'o> Rehearsal<'o> {
         if matches!(work, Work::Start { .. }) && self.unreachable.contains(resource) {
             return (Some(work), exited(1));
         }
+        if matches!(action.as_str(), "start" | "migrate_from")
+            && let Some(unready) = self.gap_at(&place)
+        {
+            let reason = unready.gap.to_string();
+            self.unready.push(unready);
+            return (Some(work), CallResult { reason, ..exited(Gap::EXIT_STATUS) });
+        }
         // Neither a refused start nor the stop that cleans up after it changes what runs.
         let is_cleanup = self.refused.contains(&place) && !self.agents.is_active(&place);
         match self.agents.answer(operation) {
@@ -363,6 +374,14 @@ impl<'o> Rehearsal<'o> {
                 (None, CallResult { reason: refusal.reason().unwrap_or_default().to_owned(), ..exited(refusal.exit_status()) })
             }
         }
+    }
+
+    /// Why a start would fail. The rehearsed change may have corrected the resource, so the copy's configuration counts.
+    fn gap_at(&self, (primitive, node): &Place) -> Option<Unready> {
+        let context = &self.core.context;
+        newest_attribute(context, node, &format!("{CANNOT_RUN}{primitive}"))?;
+        let all = Unready::all_recorded(context.document.cib(), &context.engine_settings());
+        all.into_iter().find(|found| found.resource == *primitive && found.node == *node)
     }
 
     fn set_attributes(&mut self, updates: Vec<Update>) {

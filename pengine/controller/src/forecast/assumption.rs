@@ -125,6 +125,8 @@ impl fmt::Display for Assumption {
 pub(crate) enum Obstruction {
     /// The agent refuses to start a former primary. The replica on the node `successor` is promoted instead.
     FormerPrimary { primitive: String, node: String, successor: Option<String> },
+    /// A start fails, because its node lacks something.
+    Unready(pengine::readiness::Unready),
     /// The cluster ends without what was asked for. A database may only await its promotion score, though.
     Missed { miss: Miss, awaits_score: bool },
 }
@@ -141,6 +143,7 @@ impl fmt::Display for Obstruction {
                     None => out.write_str("No replica can be promoted, so there is no primary afterwards"),
                 }
             }
+            Self::Unready(unready) => write!(out, "{unready}. To fix this, {}", unready.remedy()),
             Self::Missed { miss, awaits_score: false } => miss.fmt(out),
             Self::Missed { miss, awaits_score: true } => write!(
                 out,

@@ -13,7 +13,7 @@ use super::diary::{Action, Diary, Key, Plan, Selection, describe};
 use super::faults::{Faults, state_after};
 use super::judge::Judge;
 use super::names::Names;
-use super::step::{End, NodeCondition, Quorum};
+use super::step::{End, NodeCondition, Quorum, Verb};
 use crate::controller::{Controller, Error, Event, Job, JobId, Message, Notice, Outcome, Time};
 use crate::core::{base_name, split_fencing_key};
 use crate::simulated_agents::{self, Agents, Place, place_of};
@@ -213,7 +213,14 @@ impl Cluster {
     fn is_at_rest(&mut self, has_acted: bool) -> bool {
         self.watched.extend(self.agents.broken_connections().cloned());
         self.watched.retain(|(instance, node)| self.controller.watches(instance, node));
-        let is_done = self.controller.is_settled() || has_acted && self.only_retries_fencing();
+        let is_stuck = has_acted && self.only_retries_fencing();
+        if is_stuck {
+            // The connection to a remote node that can't be fenced is never stopped, but the cluster knows that it is broken.
+            let is_target =
+                |name: &str| self.diary.actions.iter().any(|action| action.verb == Verb::Fence && action.subject == name);
+            self.watched.retain(|(instance, _)| !is_target(instance));
+        }
+        let is_done = self.controller.is_settled() || is_stuck;
         self.online.is_empty() || is_done && self.watched.is_empty() && !self.controller.tolerates_failures()
     }
 

@@ -157,13 +157,19 @@ impl Question {
 impl Question {
     /// A simulation only complains about an event that it can't make. The answer would then be about another question.
     fn check_events(&self, names: &Names) -> Result<(), QuestionError> {
-        let Events { injections, failures, .. } = &self.events;
+        let Events { injections, failures, resource_failures, .. } = &self.events;
         let word = |text| Word { text, start: 0 };
         let check = |event: &String, result: Result<(), Objection>| {
             result.map_err(|objection| QuestionError::EventText { event: event.clone(), problem: objection.message })
         };
         for node in injections.node_down.iter().chain(&injections.node_fail) {
             check(node, names.node(word(node)).map(drop))?;
+        }
+        for failure in resource_failures {
+            check(&failure.resource, names.primitives(word(&failure.resource)).map(drop))?;
+            if let Some(node) = &failure.node {
+                check(node, names.node(word(node)).map(drop))?;
+            }
         }
         for (_, ticket) in &injections.tickets {
             check(ticket, names.ticket(word(ticket)).map(drop))?;

@@ -15,8 +15,10 @@ const MOST: usize = 2;
 /// The advice of the diagnosis is adapted to it.
 pub fn evidence_for<'e>(diagnosis: &mut Diagnosis, all: &'e [Evidence]) -> Vec<&'e Evidence> {
     let chosen = evidence_for_causes(&mut diagnosis.chains, all);
-    let is_telling =
-        |evidence: &&&Evidence| evidence.clues.len() > 1 || evidence.from_logs && likely_cause(&evidence.clues).is_some();
+    let is_telling = |evidence: &&&Evidence| {
+        let own = evidence.clues.iter().filter(|clue| clue.source != ClueSource::Earlier);
+        own.count() > 1 || evidence.from_logs && likely_cause(&evidence.clues).is_some()
+    };
     chosen.iter().filter(is_telling).for_each(|evidence| diagnosis.note_evidence(&evidence.resource));
     if chosen.is_empty() {
         diagnosis.note_lack_of_evidence();
@@ -34,8 +36,16 @@ pub fn evidence_for_causes<'e>(chains: &mut [Chain], all: &'e [Evidence]) -> Vec
         let Some(Evidence { resource, operation, clues, .. }) = alike.max_by_key(|evidence| evidence.node == node) else {
             continue;
         };
-        let errors = Vec::from_iter(clues.iter().map(|clue| clue.text.as_str()).filter(|line| names_error(line)));
-        chain.weigh_evidence((resource, operation), &errors, clues.iter().any(|clue| clue.source == ClueSource::Absence));
+        let lines = |is_earlier: bool| {
+            clues.iter().filter(move |clue| (clue.source == ClueSource::Earlier) == is_earlier).map(|clue| clue.text.as_str())
+        };
+        let (errors, changes) = (Vec::from_iter(lines(false).filter(|line| names_error(line))), Vec::from_iter(lines(true)));
+        chain.weigh_evidence(
+            (resource, operation),
+            &errors,
+            &changes,
+            clues.iter().any(|clue| clue.source == ClueSource::Absence),
+        );
     }
     chosen
 }

@@ -2,6 +2,8 @@
 
 use pengine::fencing::UselessWatchdogs;
 use pengine::outcome::Override;
+use pengine::readiness::Unready;
+use pengine::votes::VoteTrouble;
 use pengine::wanted::{Duplicate, ReplicaIssue, Shortfall, Wanted};
 use pengine_control::{FailedFencing, Failure, Problem, ProblemKind};
 use serde::{Deserialize, Serialize};
@@ -127,6 +129,9 @@ pub enum IssueKind {
         outdated: Vec<String>,
         offline: Vec<String>,
         out_of_service: Vec<String>,
+        /// The nodes that can't run what has to follow the primary.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        unready: Vec<String>,
     },
     /// A replica could not take over.
     UnfitReplica {
@@ -267,6 +272,10 @@ pub enum IssueKind {
     Cordoned {
         node: String,
     },
+    /// A node has found that it couldn't start a resource which may fail over to it.
+    Unready(Unready),
+    /// The cluster has quorum, but something is wrong with its votes.
+    Votes(VoteTrouble),
 }
 
 /// What has become of a resource after a failure.
@@ -378,6 +387,7 @@ impl Issue {
             | Kind::RefusedMigration { resource, .. }
             | Kind::Unmoved { resource, .. }
             | Kind::Replicas(ReplicaIssue { resource, .. })
+            | Kind::Unready(Unready { resource, .. })
             | Kind::MissingTicket { resource } => resource,
             Kind::LeftoverMove(found) => found.resource().unwrap_or_default(),
             Kind::UncleanNode { node, .. }
@@ -411,6 +421,7 @@ impl Issue {
             | Kind::DisabledFenceDevices { .. }
             | Kind::Unfenceable { .. }
             | Kind::UselessWatchdogs(_)
+            | Kind::Votes(_)
             | Kind::Probing
             | Kind::AllStopped
             | Kind::DamagedConfiguration

@@ -5,7 +5,7 @@ use pengine_control::{Clue, ClueSource};
 /// How many lines are shown of one source.
 const MOST: usize = 4;
 /// How much of a line is shown, in characters.
-const LONGEST: usize = 300;
+pub const LONGEST: usize = 300;
 /// Among how many lines before it the repetition of a line is looked for.
 const RECENT: usize = 256;
 
@@ -101,7 +101,7 @@ pub fn clues(source: &ClueSource, lines: Vec<String>) -> Vec<Clue> {
 
 /// The clue that most likely names the cause. The service's own words count more than those of its agent.
 pub(super) fn likely_cause(clues: &[Clue]) -> Option<&Clue> {
-    let causes = clues.iter().rev().filter(|clue| weight(&clue.text) > 1);
+    let causes = clues.iter().rev().filter(|clue| clue.source != ClueSource::Earlier && weight(&clue.text) > 1);
     causes.max_by_key(|clue| (clue.source != ClueSource::Agent, weight(&clue.text)))
 }
 

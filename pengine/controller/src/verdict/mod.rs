@@ -7,6 +7,7 @@ mod bans;
 mod doubts;
 mod evidence;
 mod failures;
+mod hazards;
 mod issue;
 mod levels;
 pub mod lines;
@@ -67,10 +68,12 @@ impl Verdict {
     }
 
     /// The problems for people to read. A failure that is the same on several nodes is listed once, with all of them as its node.
+    /// Without quorum, what follows from that is left out.
     #[must_use]
     pub fn distinct_problems(&self) -> Vec<Issue> {
         let mut groups: Vec<(&Issue, Vec<&str>)> = Vec::new();
-        for problem in self.problems() {
+        let lacks_quorum = self.lacks_quorum();
+        for problem in self.problems().filter(|problem| !(lacks_quorum && problem.follows_from_lost_quorum())) {
             let node = if let IssueKind::Failed { failure, .. } = &problem.what { Some(failure.node.as_str()) } else { None };
             match groups.iter_mut().find(|(first, _)| is_same_failure(first, problem)) {
                 Some((_, nodes)) => nodes.extend(node),
@@ -85,6 +88,11 @@ impl Verdict {
             problem
         };
         groups.into_iter().map(merged).collect()
+    }
+
+    /// Whether the cluster has no quorum, and doesn't ignore that.
+    fn lacks_quorum(&self) -> bool {
+        self.issues.iter().any(|issue| issue.what == IssueKind::NoQuorum { is_ignored: false })
     }
 
     /// What is no problem, but good to know.
@@ -116,7 +124,7 @@ impl Verdict {
 
     /// Without quorum, the missing nodes may be the majority, which runs the resources. Nobody should be told to confirm that they are off.
     pub(crate) fn drop_unsafe_confirmations(&mut self) {
-        if self.issues.iter().any(|issue| issue.what == IssueKind::NoQuorum { is_ignored: false }) {
+        if self.lacks_quorum() {
             for issue in &mut self.issues {
                 issue.remedy.take_if(|remedy| matches!(remedy, Remedy::ConfirmOff { .. }));
             }
@@ -129,6 +137,10 @@ impl Verdict {
         for issue in &mut self.issues {
             issue.explanation.clear();
         }
+    }
+
+    pub(crate) fn sort_by_subject(&mut self) {
+        self.issues.sort_by(|one, other| one.subject().cmp(other.subject()));
     }
 }
 

@@ -11,7 +11,7 @@ use pengine::report::document::{ClusterStatus, NodeStatus, NodeType, PrimitiveSt
 use pengine::wanted::{Assessment, Circumstances, Hindrance, Redundancy, ReplicaTrouble, Shortfall, Wanted};
 use pengine::{Cib, Settings, Snapshot, Utilization, base_name};
 
-use super::{Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, levels, outage, replicas};
+use super::{Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, hazards, levels, outage, replicas};
 
 /// For how many issues causes are searched. Each search may visit the whole cluster.
 const MOST_EXPLANATIONS: usize = 20;
@@ -57,6 +57,8 @@ impl Verdict {
             ignores_quorum,
             starting,
             redundancy,
+            unready,
+            votes,
             ..
         } = Assessment::of_snapshot(snapshot, circumstances);
 
@@ -66,8 +68,11 @@ impl Verdict {
             let remedy = Remedy::Explain { resource: duplicate.resource.clone() };
             Issue::problem(IssueKind::Duplicate(duplicate), remedy)
         }));
-        if !super::status::has_quorum(cib) {
-            issues.push(Issue::problem(IssueKind::NoQuorum { is_ignored: ignores_quorum }, Remedy::RestoreQuorum));
+        issues.extend(hazards::of_unready(unready, &issues));
+        if super::status::has_quorum(cib) {
+            issues.extend(votes.filter(|trouble| !trouble.is_of_lost_quorum()).map(hazards::of_votes));
+        } else {
+            issues.push(hazards::no_quorum(ignores_quorum, votes));
         }
         issues.extend(misses_device.then(|| no_fence_device(cib, &shortfalls)));
         issues.extend((has_fencing && !misses_device).then(|| unfenceable_nodes(cib, settings)).flatten());

@@ -8,7 +8,7 @@ use pengine::report::document::{self, NodeType, Role};
 use pengine::wanted::{Hindrance, Shortfall, Wanted};
 use pengine_control::{ClusterStatus, ProblemKind, ResourceStatus};
 
-use super::{Aftermath, Issue, IssueKind, Verdict};
+use super::{Absence, Aftermath, Issue, IssueKind, Verdict};
 
 /// The primitives that should run, and have failed wherever they are active.
 pub(super) fn failing(status: &document::ClusterStatus) -> BTreeSet<String> {
@@ -63,12 +63,11 @@ impl Verdict {
         kinds.extend(blocked.map(|issue| (issue.subject(), EffectKind::Down)));
         kinds.extend(self.not_working().into_iter().map(|name| (name, EffectKind::Down)));
         kinds.extend(on_lost_nodes(status));
-        let lacks_quorum = self.issues.iter().any(|issue| issue.what == IssueKind::NoQuorum { is_ignored: false });
         let awaits_fencing = |issue: &&Issue| {
             matches!(issue.what, IssueKind::UncleanNode { .. } | IssueKind::DueFencing { .. } | IssueKind::FailedFencing { .. })
         };
         let outcome = Outcome {
-            no_quorum: lacks_quorum.then(|| self.missing_votes.clone()),
+            no_quorum: self.lacks_quorum().then(|| self.missing_votes.clone()),
             unfenced: self.problems().filter(awaits_fencing).map(|issue| issue.subject().to_owned()).collect(),
             effects: kinds.into_iter().map(|(name, kind)| Effect::new(kind, name)).collect(),
             ..Outcome::default()
@@ -87,6 +86,7 @@ impl Issue {
     #[must_use]
     pub fn follows_from_lost_quorum(&self) -> bool {
         self.what.category() == ProblemKind::UncleanNode
+            || matches!(self.what, IssueKind::MissingNode { absence: Absence::NotJoined, .. })
             || self
                 .shortfall()
                 .is_some_and(|shortfall| matches!(shortfall.hindrance, Hindrance::NoQuorum | Hindrance::Fencing(_)))

@@ -2,6 +2,8 @@
 
 use pengine::explain::{Change, Measure, SettingPlace};
 use pengine::fencing::WatchdogObstacle;
+use pengine::readiness::Unready;
+use pengine::votes::VoteTrouble;
 use pengine::wanted::{AwaitedPrimary, Hindrance, Restraint, Shortfall};
 use serde::{Deserialize, Serialize};
 
@@ -89,6 +91,9 @@ pub enum Remedy {
     /// Start the node of the last primary, or give up its data. Only a person can weigh that, so it is no measure.
     StartOrGiveUp(AwaitedPrimary),
     RepairAlert,
+    /// Give a node what it lacks, or ban the resource from it.
+    Prepare(Unready),
+    RepairVotes(VoteTrouble),
     RepairWatchdog(WatchdogObstacle),
     /// The words of a daemon of another version.
     Reported(String),

@@ -22,11 +22,11 @@ pub(super) fn issues(redundancy: &Redundancy, status: &ClusterStatus) -> Vec<Iss
     let [mut unfit, mut catching_up] = [Fitness::Unfit, Fitness::CatchingUp].map(|fitness| redundancy.those(fitness));
     let mut issues = Vec::new();
     if redundancy.is_lost() {
-        let [offline, out_of_service] =
-            [Fitness::Offline, Fitness::OutOfService].map(|fitness| Vec::from_iter(redundancy.those(fitness)));
-        let is_lasting = !unfit.is_empty() || catching_up.is_empty() && !offline.is_empty();
+        let [offline, out_of_service, unready] =
+            [Fitness::Offline, Fitness::OutOfService, Fitness::Unready].map(|fitness| Vec::from_iter(redundancy.those(fitness)));
+        let is_lasting = !unfit.is_empty() || !unready.is_empty() || catching_up.is_empty() && !offline.is_empty();
         let outdated = Vec::from_iter(&std::mem::take(&mut unfit) | &std::mem::take(&mut catching_up));
-        let what = IssueKind::NoCandidate { resource: resource(), outdated, offline, out_of_service };
+        let what = IssueKind::NoCandidate { resource: resource(), outdated, offline, out_of_service, unready };
         issues.push(if is_lasting { Issue::problem(what, explain()) } else { Issue::note(what, explain()) });
     }
     for own in status.node_attributes.iter().flatten() {

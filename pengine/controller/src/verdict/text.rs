@@ -3,6 +3,7 @@
 use std::fmt;
 
 use pengine::cib::TimeZone;
+use pengine::readiness::Unready;
 use pengine::report::lists::with_verb;
 use pengine::report::operation_name;
 use pengine::wanted::{Duplicate, Hindrance, Restraint, Shortfall, Wanted};
@@ -44,11 +45,16 @@ impl Issue {
                 format!("a constraint from a move or ban command keeps it from running on {}", list(banned_from))
             }
             IssueKind::PassedOver { nodes, .. } => format!("the promotion has failed on {}", list(nodes)),
-            IssueKind::NoCandidate { outdated, offline, out_of_service, .. } => {
+            IssueKind::NoCandidate { outdated, offline, out_of_service, unready, .. } => {
                 let reasons = [
                     (outdated, "has a negative promotion score or none", "have negative promotion scores or none"),
                     (offline, "is offline", "are offline"),
                     (out_of_service, "is in standby or maintenance", "are in standby or maintenance"),
+                    (
+                        unready,
+                        "can't run a resource that has to follow the primary",
+                        "can't run resources that have to follow the primary",
+                    ),
                 ];
                 let reasons = reasons.into_iter().filter(|(nodes, ..)| !nodes.is_empty());
                 let texts = reasons
@@ -60,6 +66,8 @@ impl Issue {
                 "its promotion score is negative or missing, so it probably doesn't replicate".to_owned()
             }
             IssueKind::UselessWatchdogs(watchdogs) => watchdogs.obstacle.to_string(),
+            IssueKind::Unready(unready) => unready.gap.to_string(),
+            IssueKind::Votes(trouble) => trouble.cause(),
             IssueKind::Reported(problem) => problem.cause.clone(),
             _ => String::new(),
         }
@@ -188,6 +196,8 @@ impl fmt::Display for IssueKind {
                 format!("the live migration of {resource} to {} was refused, so it still runs on its source", list(targets))
             }
             Self::Replicas(issue) => issue.to_string(),
+            Self::Unready(Unready { resource, node, .. }) => format!("{node} can't run {resource}, so a failover to {node} would fail"),
+            Self::Votes(trouble) => trouble.to_string(),
             Self::Cordoned { node } => format!("{node} is cordoned, so it gets no new resources"),
             Self::Unmoved { resource, node } => {
                 format!("{resource} was told to move to {node}, but stays where it is: it has no room there, or a mandatory constraint or an infinite stickiness prevents it")
@@ -464,6 +474,8 @@ impl fmt::Display for Remedy {
             Self::RepairAlert => "repair the alert's program. This problem is cleared the next time the program \
                 succeeds"
                 .to_owned(),
+            Self::Prepare(unready) => unready.remedy(),
+            Self::RepairVotes(trouble) => trouble.remedy(),
             Self::RepairWatchdog(obstacle) => obstacle.remedy().to_owned(),
             Self::Reported(text) => text.clone(),
             change => change.measure().map(|measure| measure.instruction()).unwrap_or_default(),

@@ -88,3 +88,40 @@ pub(crate) fn error_reading(line: &str) -> Option<&'static Reading> {
     let line = line.to_lowercase();
     ERRORS.iter().find(|(texts, _)| texts.iter().any(|text| line.contains(text))).map(|(_, reading)| reading)
 }
+
+const ORDER_THE_CLUSTER: &str = "order the cluster after the services that the resource needs: name their units with Requires= and After= \
+    in a drop-in for resource-agents-deps.target. Or stop the cluster on the node before you reboot it";
+const SHUTDOWN: &[&str] = &["is rebooting", "is powering down", "will reboot now", "will power off now"];
+const ISCSI_LOGOUT: &[&str] = &["Logging out of session", "Logout of"];
+
+/// What changes on a node mean for a failure that follows them. Each list of a row has to be in some line, and the first such row counts.
+const TRIGGERS: &[(&[&[&str]], Reading)] = &[
+    (
+        &[SHUTDOWN, ISCSI_LOGOUT],
+        Reading {
+            meaning: "the node was shutting down, and systemd logged out of iSCSI before the cluster had stopped the resource, so its \
+                disks were gone",
+            remedy: ORDER_THE_CLUSTER,
+        },
+    ),
+    (
+        &[SHUTDOWN],
+        Reading {
+            meaning: "the node was shutting down, so systemd was stopping other services at the same time as the cluster",
+            remedy: ORDER_THE_CLUSTER,
+        },
+    ),
+    (
+        &[ISCSI_LOGOUT],
+        Reading {
+            meaning: "the node had logged out of an iSCSI session",
+            remedy: "if the resource uses those disks, find out who did that, and stop the resource first next time",
+        },
+    ),
+];
+
+/// What some lines about changes shortly before a failure show, if that is well known.
+pub(crate) fn trigger_reading(lines: &[&str]) -> Option<&'static Reading> {
+    let is_there = |texts: &&[&str]| lines.iter().any(|line| texts.iter().any(|text| line.contains(text)));
+    TRIGGERS.iter().find(|(lists, _)| lists.iter().all(is_there)).map(|(_, reading)| reading)
+}

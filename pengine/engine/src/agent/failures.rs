@@ -151,6 +151,10 @@ const MISSING: Reading = Reading {
     meaning: "Something that the resource needs is missing on the node: the agent, a program, a unit or a file",
     remedy: "install it on the node, or ban the resource from there with resource-discovery=never",
 };
+const AGENT_MISSING: Reading = Reading {
+    meaning: "The agent, or a program that it needs, is not installed on the node",
+    remedy: "install the package with the agent, and the service's own, on each node that may run the resource. Then clean up",
+};
 const UNIT_ENDED: Reading = Reading {
     meaning: "The unit was not active any more. Its process has exited, or something other than the cluster has stopped it",
     remedy: "run 'systemctl status' for the unit on the node. It must not be enabled, nor be restarted by packages or by log rotation",
@@ -164,6 +168,8 @@ pub(crate) struct Failed<'f> {
     pub operation: &'f str,
     /// `None` if the agent has not ended by itself.
     pub exit_status: Option<i64>,
+    /// The cluster could not run the agent at all.
+    pub is_missing: bool,
     pub reason: &'f str,
 }
 
@@ -177,6 +183,8 @@ impl Failed<'_> {
                 && (row.reasons.is_empty() || row.reasons.iter().any(|text| self.reason.contains(text)))
         };
         KNOWN.iter().find(fits).map(|row| &row.reading).or(match (self.class, self.exit_status) {
+            ("ocf" | "stonith", _) if self.is_missing => Some(&AGENT_MISSING),
+            _ if self.is_missing => Some(&MISSING),
             (_, Some(NOT_INSTALLED)) => Some(&MISSING),
             ("stonith", _) if matches!(self.operation, "start" | "monitor") => Some(&DEVICE),
             ("systemd", Some(status)) if status == i64::from(NOT_RUNNING) => Some(&UNIT_ENDED),

@@ -16,6 +16,7 @@ mod model;
 mod name;
 mod needs;
 mod parse;
+mod paths;
 mod secret;
 mod states;
 mod time;
@@ -28,7 +29,7 @@ pub use connection::is_connection_agent;
 pub(crate) use drbd::DRBD_CONSTRAINT;
 #[cfg(feature = "check")]
 pub(crate) use drbd::drbd_constraint_stem;
-pub(crate) use errors::error_reading;
+pub(crate) use errors::{error_reading, trigger_reading};
 #[cfg(feature = "configure")]
 pub(crate) use failures::slowness_reading;
 pub(crate) use failures::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount};
@@ -38,6 +39,8 @@ pub use name::{AgentClass, AgentName, AgentNameError};
 pub use needs::needs_all_nodes_at_start;
 pub(crate) use needs::{Need, has_need, known_as};
 pub use parse::MetadataError;
+pub use paths::{PathKind, mount_point_of_unit};
+pub(crate) use paths::{needed_path, provided_path, usual_configurations};
 pub use secret::{HIDDEN_VALUE, MaskedValue, STORED_SECRET, SecretNames, SecretValues, SourceText};
 pub(crate) use secret::{NUMBERED_MASK, SHORTEST_SEARCHED, is_parameter, masked, places_of, readings, set_all};
 #[cfg(feature = "check")]

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::readiness::Unready;
 use super::record::Entry;
 use crate::cib::{ElementRef, Score};
 use crate::model::{Cluster, NodeId, Resource, ResourceId, Role, SchedulerState, Task};
@@ -54,6 +55,8 @@ pub enum Fitness {
     CatchingUp,
     /// Its replica has had that time.
     Unfit,
+    /// Its replica could be promoted, but the node can't run a resource that has to follow the primary.
+    Unready,
     /// Its replica follows the primary, and the agent holds it back on purpose.
     Reserve,
     /// It is online, and has no working instance.
@@ -74,10 +77,12 @@ impl Redundancy {
                 clones.entry(cluster.top_of(id)).or_default().entry(&resource.xml_id).or_default().push(id);
             }
         }
+        let unready = if clones.is_empty() { Vec::new() } else { Unready::relevant(run) };
         let is_scored = |&id: &ResourceId| run[id].active_on.iter().any(|&node| agent_score(run, id, node).is_some());
         let of_clone = |members: BTreeMap<&str, Vec<ResourceId>>| {
             let (_, instances) = members.into_iter().max_by_key(|(_, instances)| instances.iter().any(is_scored))?;
-            let replicas = Replicas { run, first: *instances.first()?, has_scores: instances.iter().any(is_scored), instances };
+            let (first, has_scores) = (*instances.first()?, instances.iter().any(is_scored));
+            let replicas = Replicas { run, first, has_scores, instances, unready: without_followers(cluster, first, &unready) };
             Some(replicas.redundancy())
         };
         clones.into_values().filter_map(of_clone).collect()
@@ -111,6 +116,15 @@ impl Redundancy {
     }
 }
 
+/// The nodes that can't run a resource which has to be with the primary of this instance's clone.
+fn without_followers<'u>(cluster: &Cluster, instance: ResourceId, unready: &'u [Unready]) -> BTreeSet<&'u str> {
+    let colocations = cluster.ancestry(instance).flat_map(|part| &cluster[part].with_this).map(|&id| &cluster[id]);
+    let mandatory = colocations.filter(|at| at.score == Score::INFINITY && at.primary_role == Some(Role::Promoted));
+    let followers = mandatory.flat_map(|at| cluster.leaves(cluster.top_of(at.dependent)));
+    let followers = BTreeSet::from_iter(followers.map(|leaf| &cluster[leaf].xml_id));
+    unready.iter().filter(|found| followers.contains(&found.resource)).map(|found| found.node.as_str()).collect()
+}
+
 /// The instances of a promotable primitive.
 struct Replicas<'r, 'c> {
     run: &'r SchedulerState<'c>,
@@ -118,6 +132,8 @@ struct Replicas<'r, 'c> {
     instances: Vec<ResourceId>,
     /// Otherwise the constraints alone choose the primary.
     has_scores: bool,
+    /// See [`without_followers`].
+    unready: BTreeSet<&'r str>,
 }
 
 impl Replicas<'_, '_> {
@@ -130,7 +146,7 @@ impl Replicas<'_, '_> {
         let resource = &run[self.first];
         let has_replica = |node: &str| {
             run.cluster.node_named(node).is_some_and(|node| {
-                matches!(self.fitness(node), Fitness::Candidate | Fitness::CatchingUp | Fitness::Unfit | Fitness::Reserve)
+                !matches!(self.fitness(node), Fitness::Primary | Fitness::Stopped | Fitness::OutOfService | Fitness::Offline)
             })
         };
         Redundancy {
@@ -174,7 +190,7 @@ impl Replicas<'_, '_> {
         // The agent pgsql offers only its synchronous replica.
         let replication = || node.attribute(&format!("{}-data-status", run[instance].xml_id));
         if agent_score(run, instance, id).map_or(!self.has_scores, |score: Score| !score.is_negative()) {
-            Fitness::Candidate
+            if self.unready.contains(node.name.as_str()) { Fitness::Unready } else { Fitness::Candidate }
         } else if replication().is_some_and(|state| state.starts_with("STREAMING")) {
             Fitness::Reserve
         } else if self.has_changed_lately(&node.name) {

@@ -198,6 +198,8 @@ pub enum Problem {
     IdWithoutColon { word: String },
     #[error("'{shown}' is not a command; if it belongs to the command before, that line needs a backslash at its end", shown = shown(word))]
     MissingBackslash { word: String },
+    #[error("'{shown}' is not a command; the empty line above it ends the command before, in spite of the backslash, so remove that line", shown = shown(word))]
+    EmptyLineAfterBackslash { word: String },
     #[error(
         "'{letter}' has a special meaning to a shell here; write one command on each line, and use plain values or put them \
         in single quotes"

@@ -2,6 +2,7 @@
 
 use super::prompts::behind_prompt;
 use super::{ErrorKind, is_language, parse};
+use crate::cib::storable::plain;
 
 /// Texts that don't say enough for a plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -30,6 +31,13 @@ pub enum ForeignText {
     Script,
     #[error("the input contains no commands, only comments and prompts; if a leading '#' is a shell prompt, remove it")]
     NoCommands,
+    #[error("this is JSON, but a CIB is XML; 'pengine cib query' and 'cibadmin --query' print the CIB of a cluster")]
+    Json,
+    #[error(
+        "this is corosync.conf, which has no resources; run 'cibadmin --query >cib.xml' on the cluster, put both files into one \
+         directory, and pass that directory to pengine"
+    )]
+    Corosync,
 }
 
 impl ForeignText {
@@ -47,6 +55,13 @@ impl ForeignText {
             ["Current DC:", "Online: [", "Full List of Resources:", "Full list of resources:", "Failed Resource Actions:"];
         if is_xml(text) {
             None
+        } else if is_json(text) {
+            Some(Self::Json)
+        } else if text
+            .lines()
+            .any(|line| matches!(line.trim().strip_suffix('{').map(str::trim_end), Some("totem" | "nodelist" | "quorum")))
+        {
+            Some(Self::Corosync)
         } else if has(&status) && has_wrong_syntax() {
             Some(Self::Status)
         } else if is_language(text) {
@@ -67,6 +82,12 @@ impl ForeignText {
     }
 }
 
+/// A pasted text may begin with `[root@oak ~]#`.
+fn is_json(text: &str) -> bool {
+    let start = text.trim_start();
+    start.starts_with('{') || start.strip_prefix('[').is_some_and(|rest| !rest.starts_with(char::is_alphabetic))
+}
+
 /// Whether a line has a time and the name of a daemon of a cluster.
 fn is_of_log(line: &str) -> bool {
     const DAEMONS: [&str; 8] = ["pacemaker-", "pacemakerd", "pengine", "crmd", "lrmd", "stonith-ng", "corosync", "attrd"];
@@ -81,11 +102,24 @@ pub fn is_xml(text: &str) -> bool {
     text.trim_start().starts_with('<')
 }
 
-/// Removes the quotation marks of a mail, and the prompts around XML. The lines keep their numbers.
+/// Removes the colours of a terminal, the marks of a Markdown block, the quotation marks of a mail, and the prompts around XML. The lines
+/// keep their numbers.
 #[must_use]
 pub fn tidy(text: String) -> String {
+    // Without a sequence, an invisible character may be part of a value, and whoever stores that value judges it.
+    let text = if text.contains("\x1b[") { plain(&text) } else { text };
+    let text = without_code_fence(&text).unwrap_or(text);
     let text = without_mail_quotes(&text).unwrap_or(text);
     xml_without_prompts(&text).unwrap_or(text)
+}
+
+/// None unless the whole text is a code block of Markdown.
+fn without_code_fence(text: &str) -> Option<String> {
+    let (_, inside) =
+        ["```", "~~~"].into_iter().find_map(|mark| text.trim().strip_prefix(mark)?.strip_suffix(mark)?.split_once('\n'))?;
+    let skipped = text.lines().take_while(|line| line.trim().is_empty()).count() + 1;
+    // A declaration has to be at the very beginning of XML.
+    Some(if inside.starts_with("<?xml") { inside.to_owned() } else { "\n".repeat(skipped) + inside })
 }
 
 /// None unless the whole text is quoted. An answer between quoted lines may correct them, so only its reader can choose.

@@ -32,7 +32,7 @@ impl Origin {
 }
 
 /// Returns the command of a line, without a prompt and `sudo crm configure` before it. The result is the end of the line. It is
-/// empty if the line only opens crmsh or shows the configuration.
+/// empty if the line only opens crmsh or shows the configuration, also in an editor.
 pub(super) fn bare_command(line: &str) -> (&str, Origin) {
     let typed = behind_prompt(line).map_or(line, str::trim_start);
     if SHELL_WORDS.contains(&line.trim()) {
@@ -44,7 +44,8 @@ pub(super) fn bare_command(line: &str) -> (&str, Origin) {
         None if typed.is_empty() || line.starts_with("crm(") => (typed, Origin::Crmsh),
         None => return (line, Origin::File),
     };
-    (if behind("show", command).is_some() || SHELL_WORDS.contains(&command.trim()) { "" } else { command }, origin)
+    let is_shown = ["show", "edit"].into_iter().any(|word| behind(word, command).is_some());
+    (if is_shown || SHELL_WORDS.contains(&command.trim()) { "" } else { command }, origin)
 }
 
 /// Returns the arguments of a call of crmsh, without the options that don't change what a command means.

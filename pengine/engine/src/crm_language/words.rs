@@ -24,12 +24,14 @@ pub(super) struct CommandText {
     /// Where each line begins: in `text`, and in the whole text.
     lines: Vec<(usize, usize)>,
     origin: Origin,
+    /// The command before it has ended with a backslash and an empty line.
+    pub follows_gap: bool,
 }
 
 /// Finds the commands of a text, also comments.
 pub(super) fn commands(text: &str) -> Vec<CommandText> {
     let (mut commands, mut open, mut start) = (Vec::new(), None, 0);
-    let mut script = Script::default();
+    let (mut script, mut follows_gap) = (Script::default(), false);
     for line in text.split('\n') {
         let (content, origin) = match &open {
             Some(CommandText { origin, .. }) => (origin.bare_continuation(line.trim()), *origin),
@@ -39,10 +41,11 @@ pub(super) fn commands(text: &str) -> Vec<CommandText> {
         start += line.len() + 1;
         let joined = content.trim_end_matches('\\');
         if !content.is_empty() {
-            let command = open.get_or_insert_with(|| CommandText { origin, ..CommandText::default() });
+            let command = open.get_or_insert_with(|| CommandText { origin, follows_gap, ..CommandText::default() });
             command.lines.push((command.text.len(), offset));
             command.text.push_str(joined);
         }
+        follows_gap = content.is_empty() && (follows_gap || open.is_some());
         if joined.len() == content.len() {
             commands.extend(open.take());
         }

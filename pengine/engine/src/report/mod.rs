@@ -27,6 +27,8 @@ mod paragraphs;
 mod placement;
 // Only the console needs it.
 pub mod passage;
+mod prediction;
+mod readiness;
 mod rebalancing;
 mod remarks;
 mod resources;
@@ -36,6 +38,7 @@ mod scores;
 pub(crate) mod session;
 pub(crate) mod status;
 mod summary;
+mod votes;
 #[cfg(feature = "configure")]
 pub mod web;
 pub(crate) mod xml;

@@ -38,7 +38,7 @@ pub enum Topic {
     Events,
     /// What helps.
     Remedies,
-    /// What `check` says.
+    /// What `check` says, and whether a loss is avoidable.
     Findings,
     /// Why it has its node.
     Placement,

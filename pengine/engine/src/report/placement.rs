@@ -105,3 +105,12 @@ impl fmt::Display for Shortage {
 }
 
 impl std::error::Error for Shortage {}
+
+impl Rebalance {
+    /// Says so if the cluster survives the loss of a node now, but would not after the moves.
+    #[must_use]
+    pub fn warning(&self, cib: &crate::cib::Cib, settings: &crate::model::Settings) -> Option<String> {
+        let shortage = self.lost_reserve(cib, settings)?;
+        Some(format!("These moves use up a reserve. Afterwards, {shortage}. It can do so now."))
+    }
+}

@@ -10,6 +10,8 @@ mod call;
 mod catalog;
 mod folders;
 #[cfg(feature = "catalog")]
+mod mounts;
+#[cfg(feature = "catalog")]
 mod private;
 #[cfg(feature = "catalog")]
 mod remarks;

@@ -9,6 +9,7 @@ use pengine::cib::{ConfiguredResource, ElementRef, single_unit, untied_data_uses
 use pengine::guards_of_removed;
 
 use super::addresses::{against_clone, claim, conflict, mistake};
+use super::mounts::{exclusive_device, second_mount, wrong_mount_point};
 use super::{AgentCatalog, MetadataError, agent_of, unit_name};
 
 /// The provider of the agents that `pengined` has itself. They are missing until it has run.
@@ -67,6 +68,7 @@ impl AgentCatalog {
         let mut remarks = missing_alert_programs(before, after);
         remarks.extend(lifted_guards(before, after));
         remarks.extend(newly_untied(before, after));
+        remarks.extend(second_mounts(&known, after));
         let is_changed = |id, primitive| known.get(id).is_none_or(|&old| write_xml(old) != write_xml(primitive));
         let mut owners: HashMap<String, Vec<(&str, ElementRef<'_>)>> = HashMap::new();
         for (id, primitive) in primitives(after) {
@@ -132,6 +134,29 @@ impl AgentCatalog {
     }
 }
 
+/// The remarks about resources that begin to mount a device which another one has. Of two new ones, only the second gets a remark.
+fn second_mounts(known: &HashMap<&str, ElementRef<'_>>, after: ElementRef<'_>) -> Vec<Remark> {
+    let old_devices: Vec<&str> = known.values().copied().filter_map(exclusive_device).collect();
+    let mounts = primitives(after).filter_map(|(id, primitive)| Some((id, primitive, exclusive_device(primitive)?)));
+    let (old, new): (Vec<_>, Vec<_>) =
+        mounts.partition(|&(id, _, device)| known.get(id).copied().and_then(exclusive_device) == Some(device));
+    let mut mounters: HashMap<&str, Vec<ElementRef<'_>>> = HashMap::new();
+    for (_, primitive, device) in old {
+        mounters.entry(device).or_default().push(primitive);
+    }
+    let mut remarks = Vec::new();
+    for (id, primitive, device) in new {
+        let others = mounters.entry(device).or_default();
+        // A new name for one of them adds no mount.
+        let is_added = old_devices.iter().filter(|&&old| old == device).count() <= others.len();
+        if let Some(text) = second_mount(primitive, others.iter().copied()).filter(|_| is_added) {
+            remarks.push(Remark { kind: RemarkKind::Mistaken, text: format!("{id}: {text}"), id: id.to_owned() });
+        }
+        others.push(primitive);
+    }
+    remarks
+}
+
 /// The remarks about services that a change leaves without a tie to the file system with their data.
 fn newly_untied(before: ElementRef<'_>, after: ElementRef<'_>) -> Vec<Remark> {
     let known = untied_data_uses(before);
@@ -171,7 +196,8 @@ fn is_slip(name: &str, meant: &str) -> bool {
 
 /// What is wrong with the parameters of a primitive or template.
 fn examine(resource: ElementRef<'_>, agent: &AgentName, metadata: Option<&AgentMetadata>) -> Vec<(RemarkKind, String)> {
-    let mut found: Vec<_> = mistake(resource).map(|text| (RemarkKind::Mistaken, text)).into_iter().collect();
+    let mut found: Vec<_> =
+        mistake(resource).or_else(|| wrong_mount_point(resource)).map(|text| (RemarkKind::Mistaken, text)).into_iter().collect();
     let Some(metadata) = metadata else { return found };
     // A template and its primitives complete each other.
     let is_whole = resource.name() == "primitive" && resource.attr("template").is_none();

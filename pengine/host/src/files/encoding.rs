@@ -2,35 +2,25 @@
 
 use std::ops::Range;
 
-use encoding_rs::{DecoderResult, Encoding, UTF_8, UTF_16BE, UTF_16LE};
+use encoding_rs::{Encoding, UTF_8};
 use memchr::memchr;
 
 use crate::files::ReadError;
 
-/// How UTF-32 begins. `encoding_rs` doesn't know it.
-const UTF_32_MARKS: [&[u8]; 4] = [b"\xff\xfe\0\0", b"\0\0\xfe\xff", b"<\0\0\0", b"\0\0\0<"];
-
-/// How many bytes at the start of a file show its encoding, and whether it is text.
+/// How many bytes at the start of a file may have its declaration, and show whether it is text.
 const START: usize = 1000;
 
-/// Converts bytes to text without a byte order mark. A declaration loses the name of another encoding: spaces replace it, so that each
-/// character keeps its place. Lines end with a line feed alone.
-pub(super) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
-    if UTF_32_MARKS.iter().any(|mark| bytes.starts_with(mark)) {
-        return Err(ReadError::UnknownEncoding("UTF-32".to_owned()));
+/// Converts bytes to text without a byte order mark. Lines end with a line feed alone.
+pub(super) fn decode(bytes: &[u8]) -> Result<String, ReadError> {
+    let (text, encoding, has_errors) = declared_encoding(bytes)?.decode(bytes);
+    if text.bytes().take(START).any(|byte| byte == 0) {
+        return Err(ReadError::Binary);
     }
-    let (encoding, mark_length) = match Encoding::for_bom(&bytes) {
-        Some(found) => found,
-        // Each character of the first tag has a zero byte beside it.
-        None if bytes.starts_with(b"<\0") => (UTF_16LE, 0),
-        None if bytes.starts_with(b"\0<") => (UTF_16BE, 0),
-        None => (declared_encoding(&bytes)?, 0),
-    };
-    let mut text = if encoding == UTF_8 {
-        utf_8(bytes, mark_length)?
-    } else {
-        other(bytes.get(mark_length..).unwrap_or_default(), encoding)?
-    };
+    if has_errors {
+        return Err(no_text(text.split(char::REPLACEMENT_CHARACTER).next().unwrap_or_default(), encoding));
+    }
+    let mut text = text.into_owned();
+    // The text may be saved again, as UTF-8. Spaces replace the old name, so that each character keeps its place.
     if let Some(declared) = encoding_declaration(&text)
         && Encoding::for_label(text[declared.name].as_bytes()) != Some(UTF_8)
     {
@@ -43,19 +33,11 @@ pub(super) fn decode(bytes: Vec<u8>) -> Result<String, ReadError> {
 
 /// Returns the encoding that a text with letters of one byte declares. Without a declaration, it is UTF-8.
 fn declared_encoding(bytes: &[u8]) -> Result<&'static Encoding, ReadError> {
-    let start = bytes.get(..START).unwrap_or(bytes);
-    if start.contains(&0) {
-        return Err(ReadError::Binary);
-    }
-    let start = String::from_utf8_lossy(start);
+    let start = String::from_utf8_lossy(bytes.get(..START).unwrap_or(bytes));
     let Some(declared) = encoding_declaration(&start) else { return Ok(UTF_8) };
     let name = &start[declared.name];
-    match Encoding::for_label(name.as_bytes()) {
-        // The declaration could be read as bytes, so somebody has converted the file and kept its declaration.
-        Some(encoding) if encoding == UTF_16LE || encoding == UTF_16BE => Ok(UTF_8),
-        Some(encoding) => Ok(encoding),
-        None => Err(ReadError::UnknownEncoding(name.to_owned())),
-    }
+    // A declaration of UTF-16 that can be read as bytes is left from a conversion. `output_encoding` makes UTF-8 of it.
+    Encoding::for_label(name.as_bytes()).map(Encoding::output_encoding).ok_or_else(|| ReadError::UnknownEncoding(name.to_owned()))
 }
 
 /// Where a declaration names the encoding.
@@ -72,24 +54,6 @@ fn encoding_declaration(text: &str) -> Option<EncodingDeclaration> {
     let name = quote + 1;
     let end = name + declaration[name..].find(&declaration[quote..name])?;
     Some(EncodingDeclaration { whole: start..end + 1, name: name..end })
-}
-
-fn utf_8(mut bytes: Vec<u8>, mark_length: usize) -> Result<String, ReadError> {
-    bytes.drain(..mark_length);
-    String::from_utf8(bytes).map_err(|error| {
-        let valid = error.as_bytes().get(..error.utf8_error().valid_up_to()).unwrap_or_default();
-        no_text(&String::from_utf8_lossy(valid), UTF_8)
-    })
-}
-
-fn other(bytes: &[u8], encoding: &'static Encoding) -> Result<String, ReadError> {
-    let mut decoder = encoding.new_decoder_without_bom_handling();
-    let room = decoder.max_utf8_buffer_length_without_replacement(bytes.len()).unwrap_or(bytes.len());
-    let mut text = String::with_capacity(room);
-    match decoder.decode_to_string_without_replacement(bytes, &mut text, true) {
-        (DecoderResult::InputEmpty, _) => Ok(text),
-        _ => Err(no_text(&text, encoding)),
-    }
 }
 
 /// Returns the error for a wrong byte behind this text.

@@ -22,15 +22,6 @@ pub enum ReadError {
     /// There is nothing in the file, or only white space.
     #[error("this is empty")]
     Empty,
-    /// The file is packed, but its name doesn't say so, or names another packing.
-    #[error("this is packed with {0}, so the name of the file has to end in .{ending}", ending = .0.ending())]
-    NamedWrongly(Packing),
-    /// The name of the file says that it is packed, but it isn't.
-    #[error("this is not packed, so the name of the file must not end in .{ending}", ending = .0.ending())]
-    NotPacked(Packing),
-    /// A stream is packed, or a file is packed twice.
-    #[error("this is packed with {0}; unpack it first with '{0} -dc'")]
-    Packed(Packing),
     /// The file is packed, but can't be unpacked.
     #[error("this is packed with {packing}, but damaged or cut off: {error}")]
     Damaged {
@@ -43,7 +34,10 @@ pub enum ReadError {
     #[error("this is a {0} archive; unpack it, and name the CIB that was in it")]
     Archive(&'static str),
     /// The file is not text of any kind.
-    #[error("this is a binary file or a damaged text: it contains a NUL byte")]
+    #[error(
+        "this contains a NUL byte, so it is a binary file, or a text in UTF-32 or in UTF-16 without a byte order mark; convert such a \
+         text to UTF-8, for example with 'iconv -f UTF-16LE -t UTF-8 OLD > NEW'"
+    )]
     Binary,
     /// The text is not in the encoding that it should have. Without a declaration, that is UTF-8.
     #[error(
@@ -61,7 +55,4 @@ pub enum ReadError {
     /// The encoding of the text is unknown.
     #[error("the encoding of this text, {0}, is not supported; convert the file to UTF-8 with 'iconv -f {0} -t UTF-8 OLD > NEW'")]
     UnknownEncoding(String),
-    /// The text is JSON.
-    #[error("this is JSON, but a CIB is XML; 'pengine cib query' and 'cibadmin --query' print the CIB of a cluster")]
-    Json,
 }

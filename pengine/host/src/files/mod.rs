@@ -1,10 +1,9 @@
 //! Reads and writes CIB files, as people have them: packed or not, in many encodings.
 //!
-//! A file becomes text in steps: read, unpack, decode, and refuse what is no CIB. [`ReadError`] has all messages.
+//! A file becomes text in steps: read, unpack by its content, and decode. [`ReadError`] has all messages.
 
 #[cfg(feature = "reports")]
 pub(crate) mod archive;
-mod content;
 mod encoding;
 mod error;
 mod gzip;
@@ -24,10 +23,13 @@ pub use pengine::TextPart;
 /// The limit for a regular file.
 const LARGEST_FILE_MIB: usize = 1024;
 
-/// Whether a file is compressed, according to its name.
+/// Whether a file is compressed, or has the name of such a file. Plain text must not be written to it then.
 #[must_use]
 pub fn is_packed(path: &Path) -> bool {
-    Packing::of_name(path).is_some()
+    let mut start = Vec::new();
+    // Whoever reads or writes the file next reports why that fails.
+    let is_read = path.is_file() && File::open(path).and_then(|file| file.take(8).read_to_end(&mut start)).is_ok();
+    Packing::of_name(path).is_some() || is_read && Packing::of_content(&start).is_some()
 }
 
 /// The same name, if it is the name of a file in a folder, and doesn't lead out of it.
@@ -37,7 +39,7 @@ pub fn plain_name(name: &str) -> Option<&str> {
     (path.file_name() == Some(path.as_os_str())).then_some(name)
 }
 
-/// Reads a text file. Decompresses it if its name ends in `.bz2`, `.gz` or `.xz`.
+/// Reads a text file. Decompresses it if it is packed with bzip2, gzip or xz.
 ///
 /// # Errors
 ///
@@ -58,7 +60,7 @@ pub fn read(path: &Path) -> Result<String, ReadError> {
     } else {
         read_at_most(file, packing::LARGEST_MIB, 0)?
     };
-    text_of_file(path, bytes, |packing, packed| packing.unpack_at_most(packed, packing::LARGEST_MIB))
+    text(&bytes)
 }
 
 /// A device or a pipe may never end.
@@ -73,49 +75,33 @@ fn too_large(mib: usize) -> ReadError {
         .into()
 }
 
-/// Converts the content of a file with this name to text.
-pub(crate) fn text_of_file(
-    name: &Path,
-    bytes: Vec<u8>,
-    unpack: impl FnOnce(Packing, &[u8]) -> Result<Vec<u8>, ReadError>,
-) -> Result<String, ReadError> {
-    match (Packing::of_name(name), Packing::of_content(&bytes)) {
-        (None, None) => text(bytes),
-        (Some(named), Some(packing)) if named == packing => text(unpack(packing, &bytes)?),
-        (_, Some(packing)) => Err(ReadError::NamedWrongly(packing)),
-        // Another cause, such as an empty file, says more than the name.
-        (Some(named), None) => text(bytes).and(Err(ReadError::NotPacked(named))),
-    }
-}
-
-/// Converts the content of a file with this name to text, and unpacks it if the name says so.
-///
-/// # Errors
-///
-/// [`ReadError`].
-pub fn unpacked_text(name: &Path, bytes: Vec<u8>) -> Result<String, ReadError> {
-    text_of_file(name, bytes, |packing, packed| packing.unpack_at_most(packed, packing::LARGEST_MIB))
-}
-
 /// Reads a stream to its end as text.
 ///
 /// # Errors
 ///
 /// [`ReadError`].
 pub fn read_stream(stream: impl Read) -> Result<String, ReadError> {
-    text(read_at_most(stream, packing::LARGEST_MIB, 0)?)
+    text(&read_at_most(stream, packing::LARGEST_MIB, 0)?)
 }
 
-/// Converts the bytes of a CIB to text. Their encoding is UTF-8, or the one that a byte order mark or the XML declaration names.
+/// Converts the content of a file to text. It may be packed. Its encoding is UTF-8, or the one that a byte order mark or the XML
+/// declaration names.
 ///
 /// # Errors
 ///
 /// [`ReadError`].
-pub fn text(bytes: Vec<u8>) -> Result<String, ReadError> {
-    content::refuse_packed(&bytes)?;
-    let text = content::without_code_fence(content::without_colours(encoding::decode(bytes)?));
-    content::refuse_foreign(&text)?;
-    Ok(text)
+pub fn text(bytes: &[u8]) -> Result<String, ReadError> {
+    text_with(bytes, |packing| packing.unpack_at_most(bytes, packing::LARGEST_MIB))
+}
+
+/// The same for a caller that has its own limit for the unpacking.
+pub(crate) fn text_with(bytes: &[u8], unpack: impl FnOnce(Packing) -> Result<Vec<u8>, ReadError>) -> Result<String, ReadError> {
+    let unpacked = Packing::of_content(bytes).map(unpack).transpose()?;
+    let bytes = unpacked.as_deref().unwrap_or(bytes);
+    if let Some(name) = packing::archive(bytes) {
+        return Err(ReadError::Archive(name));
+    }
+    Some(encoding::decode(bytes)?).filter(|text| !text.trim_start().is_empty()).ok_or(ReadError::Empty)
 }
 
 /// Returns the error that names a file with another ending, if there is one: `pe-input-7.bz2` for `pe-input-7`.
@@ -123,7 +109,7 @@ fn other_ending(path: &Path) -> Option<ReadError> {
     if path.try_exists().ok()? {
         return None;
     }
-    let plain = if is_packed(path) { path.with_extension("") } else { path.to_owned() };
+    let plain = if Packing::of_name(path).is_some() { path.with_extension("") } else { path.to_owned() };
     let others = [".bz2", ".gz", ".xz", ""].map(|ending| {
         let mut name = plain.clone().into_os_string();
         name.push(ending);

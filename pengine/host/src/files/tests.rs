@@ -5,7 +5,7 @@ use super::*;
 const CIB: &str = "<cib>\n  <node uname=\"Köln\"/>\n</cib>\n";
 
 fn message(bytes: &[u8]) -> String {
-    text(bytes.to_vec()).unwrap_err().to_string()
+    text(bytes).unwrap_err().to_string()
 }
 
 /// What `read` says about a file with this name and content.
@@ -40,12 +40,12 @@ fn an_error_shows_the_place_of_the_wrong_byte() {
 }
 
 #[test]
-fn utf_16_is_read_with_and_without_a_mark() {
+fn utf_16_needs_its_byte_order_mark() {
     for to_bytes in [u16::to_le_bytes, u16::to_be_bytes] {
-        assert_eq!(text(utf_16(CIB, to_bytes)).unwrap(), CIB);
-        assert_eq!(text(utf_16(&format!("\u{feff}{CIB}"), to_bytes)).unwrap(), CIB);
+        assert!(message(&utf_16(CIB, to_bytes)).contains("UTF-16 without a byte order mark"));
+        assert_eq!(text(&utf_16(&format!("\u{feff}{CIB}"), to_bytes)).unwrap(), CIB);
     }
-    let odd = utf_16(CIB, u16::to_le_bytes);
+    let odd = utf_16(&format!("\u{feff}{CIB}"), u16::to_le_bytes);
     assert!(message(&odd[..odd.len() - 1]).starts_with("line 3, column 7: this is not valid UTF-16LE text"));
 }
 
@@ -55,7 +55,7 @@ fn a_declared_encoding_is_used_and_leaves_the_declaration() {
     let rest = b"<cib uname='K\xf6ln'/>";
     for encoding in ["'ISO-8859-1'", "\"windows-1252\"", "'latin1'"] {
         let start = declared(encoding);
-        let text = text([&start, rest.as_slice()].concat()).unwrap();
+        let text = text(&[&start, rest.as_slice()].concat()).unwrap();
         assert!(text.starts_with("<?xml version='1.0'  ") && !text.contains("encoding") && text.ends_with("'Köln'/>"), "{text}");
         assert_eq!(text.find("<cib"), Some(start.len()));
     }
@@ -66,28 +66,30 @@ fn a_declared_encoding_is_used_and_leaves_the_declaration() {
 #[test]
 fn a_declaration_that_was_kept_after_a_conversion_does_no_harm() {
     let declared = format!("<?xml version='1.0' encoding='UTF-16'?>{CIB}");
-    assert!(text(declared.clone().into_bytes()).unwrap().ends_with(CIB));
-    assert!(text(format!("\u{feff}{}", declared.replace("UTF-16", "latin1")).into_bytes()).unwrap().ends_with(CIB));
+    assert!(text(declared.as_bytes()).unwrap().ends_with(CIB));
+    assert!(text(&format!("\u{feff}{}", declared.replace("UTF-16", "latin1")).into_bytes()).unwrap().ends_with(CIB));
     let plain = declared.replace("UTF-16", "utf-8");
-    assert_eq!(text(plain.clone().into_bytes()).unwrap(), plain);
+    assert_eq!(text(plain.as_bytes()).unwrap(), plain);
 }
 
 #[test]
 fn all_line_ends_count_alike() {
     for end in ["\r\n", "\r"] {
-        assert_eq!(text(CIB.replace('\n', end).into_bytes()).unwrap(), CIB);
+        assert_eq!(text(&CIB.replace('\n', end).into_bytes()).unwrap(), CIB);
     }
 }
 
 #[test]
-fn packed_files_need_the_right_name() {
-    let packed = pack_bzip2(CIB).unwrap();
-    assert_eq!(message_for("cib.xml", &packed), "this is packed with bzip2, so the name of the file has to end in .bz2");
-    assert_eq!(message_for("cib.xml.gz", &packed), "this is packed with bzip2, so the name of the file has to end in .bz2");
-    assert_eq!(message_for("cib.xml.xz", CIB.as_bytes()), "this is not packed, so the name of the file must not end in .xz");
+fn the_content_says_how_a_file_is_packed() {
+    let (folder, packed) = (tempfile::tempdir().unwrap(), pack_bzip2(CIB).unwrap());
+    for (name, bytes) in [("cib.xml", &packed[..]), ("cib.xml.gz", &packed), ("cib.xml.xz", CIB.as_bytes())] {
+        let path = folder.path().join(name);
+        std::fs::write(&path, bytes).unwrap();
+        assert!(read(&path).unwrap() == CIB && is_packed(&path), "{name}");
+    }
     assert_eq!(message_for("cib.xml.xz", b""), "this is empty");
     assert!(message_for("cib.xml.bz2", &packed[..20]).starts_with("this is packed with bzip2, but damaged or cut off: "));
-    assert_eq!(message(&packed), "this is packed with bzip2; unpack it first with 'bzip2 -dc'");
+    assert_eq!(read_stream(&packed[..]).unwrap(), CIB);
 }
 
 #[test]
@@ -96,10 +98,9 @@ fn files_of_other_kinds_are_named() {
     for (bytes, start) in [
         (b"".as_slice(), "this is empty"),
         (b"\xef\xbb\xbf \r\n\t", "this is empty"),
-        (b" {\"cib\": {}}", "this is JSON"),
         (b"PK\x03\x04...", "this is a ZIP archive"),
         (&tar, "this is a tar archive"),
-        (b"\x7fELF\x02\x01\x01\0\0", "this is a binary file"),
+        (b"\x7fELF\x02\x01\x01\0\0", "this contains a NUL byte"),
     ] {
         let message = message(bytes);
         assert!(message.starts_with(start), "{message}");

@@ -125,7 +125,7 @@ impl FoundInput {
     /// [`ReadError`].
     pub fn text(&self) -> Result<String, ReadError> {
         match &self.content {
-            Some(content) => files::text_of_file(&self.input.path, content.bytes.clone(), |packing, _| content.unpack(packing)),
+            Some(content) => files::text_with(&content.bytes, |packing| content.unpack(packing)),
             None => files::read(&self.input.path),
         }
     }
@@ -225,7 +225,7 @@ impl Report {
         let mut members = archive::read(&mut File::open(path)?, path, LIMITS, is_cib)?;
         let found = members.wanted.into_iter().filter(|member| !member.content.is_empty());
         match found.min_by_key(|member| (!member.path.ends_with(LIVE_CIB), member.path.components().count())) {
-            Some(member) => Ok(Some((member.path, files::text(member.content)?))),
+            Some(member) => Ok(Some((member.path, files::text(&member.content)?))),
             None => members.damaged.pop().map_or(Ok(None), |(_, error)| Err(error.into())),
         }
     }

@@ -230,6 +230,12 @@ impl ClusterNode {
         }
     }
 
+    /// What corosync has said last.
+    #[must_use]
+    pub fn corosync(&self) -> &CorosyncState {
+        &self.corosync
+    }
+
     /// The node's copy of the document.
     #[must_use]
     pub fn replica(&self) -> &Replica {

@@ -1,5 +1,6 @@
 //! `pengine cluster doctor`: checks on all nodes what no CIB shows.
 
+mod files;
 mod running;
 mod services;
 mod times;
@@ -7,9 +8,11 @@ mod times;
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::fencing::FenceSetup;
+use pengine::readiness::Unready;
 use pengine::record::{configured_remotes, is_bundle_node};
 use pengine::{Cib, Settings};
 
+use self::files::Versions;
 use super::super::{CommandError, real_now, status};
 use super::handover::{Manager, for_pengined};
 use super::machine::{Machine, Member};
@@ -41,16 +44,25 @@ pub(super) fn examine_all(members: &[Member<'_>]) -> Result<Findings, CommandErr
         CommandError::new(status::DISCONNECTED, problem)
     })?;
     let mut problems: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+    let (settings, mut versions) = (&Settings { now: real_now(), ..Settings::default() }, Versions::default());
     for member in members {
         let found =
-            examine(*member, &cib, (manager, &own)).unwrap_or_else(|error| vec![format!("not examined: {}", error.message)]);
-        for problem in found {
+            examine(*member, &cib, (manager, &own)).and_then(|found| versions.add(*member, &cib, settings).map(|()| found));
+        for problem in found.unwrap_or_else(|error| vec![format!("not examined: {}", error.message)]) {
             problems.entry(problem).or_default().insert(member.name);
         }
     }
+    for (problem, nodes) in versions.differences() {
+        problems.entry(problem).or_default().extend(nodes);
+    }
+    let unready = Unready::all(&cib, settings);
+    for found in unready.iter().filter(|found| !services::is_tested(found.gap.kind)) {
+        let problem = format!("{} can't run, because {}. To fix this, {}", found.resource, found.gap, found.remedy());
+        problems.entry(problem).or_default().insert(&found.node);
+    }
     let mut names: Vec<&str> = members.iter().map(|member| member.name).collect();
     let remotes = addresses(&cib);
-    let fencing = FenceSetup::read(&cib, &Settings { now: real_now(), ..Settings::default() });
+    let fencing = FenceSetup::read(&cib, settings);
     let has_devices = members.iter().any(|member| fencing.candidates(member.name).next().is_some());
     for name in fencing.unfenceable_nodes().filter(|name| has_devices && names.contains(name)) {
         let problem = "no fence device can fence this node, so its resources can't be recovered if it fails";
@@ -126,6 +138,7 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     problems.extend(boot_problem(&setup, manager));
     problems.extend(setup.unfinished_handover().or_else(|| setup.closed_gate()));
     problems.extend(setup.dlm_problem());
+    problems.extend(files::full_disks(member)?);
     if manager == Manager::Pengined && setup.is_installed(manager.unit()) {
         problems.extend(for_pengined(member, &setup, &cib.to_xml())?);
     }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::agent::{AgentClass, STORED_SECRET};
 use pengine::cib::ElementRef;
 use pengine::fencing::{FenceSetup, WATCHDOG_AGENT};
+use pengine::readiness::GapKind;
 use pengine::{Cib, FenceDevice, Settings};
 use pengine_controller::core::base_name;
 use pengine_host::agents::{SECRETS_FOLDER, agent_of, unit_name};
@@ -30,6 +31,11 @@ pub(super) fn problems(member: Member<'_>, cib: &Cib) -> Result<Vec<String>, Com
     Ok(tests.into_keys().enumerate().filter(|(at, _)| failed.contains(at)).map(|(_, problem)| problem).collect())
 }
 
+/// Whether these tests find such a gap themselves, also in a cluster whose nodes report none.
+pub(super) fn is_tested(kind: GapKind) -> bool {
+    matches!(kind, GapKind::Agent | GapKind::Unit | GapKind::MaskedUnit | GapKind::BrokenUnit | GapKind::Secret)
+}
+
 fn of_agent(resource: ElementRef<'_>) -> Tests {
     // The agent of a bundle is in its image.
     let is_in_bundle = resource.parent().is_some_and(|parent| parent.name() == "bundle");
@@ -40,12 +46,13 @@ fn of_agent(resource: ElementRef<'_>) -> Tests {
     }
     if agent.class != AgentClass::Systemd {
         let test = format!("pengine agent show {}", quote(&agent.to_string()));
-        return [(format!("the agent {agent} is missing or doesn't work, so its resources can't run there"), test)].into();
+        return [(format!("the agent {agent} is missing or doesn't work, so its resources can't run there; install it"), test)]
+            .into();
     }
     let name = unit_name(&agent.type_name);
     let property = |property: &str| format!("systemctl show --value --property={property} -- {}", quote(&name));
     [
-        (format!("there is no unit {name}"), format!("{} | grep -qx loaded", property("LoadState"))),
+        (format!("there is no unit {name}, or it is masked or can't be loaded; 'systemctl status {name}' says which"), format!("{} | grep -qx loaded", property("LoadState"))),
         (
             format!("{name} starts at boot, outside the cluster's control; run 'systemctl disable {name}'"),
             format!("! {} | grep -qx enabled", property("UnitFileState")),

@@ -2,6 +2,7 @@
 
 use pengine::cib::{NextChange, Options, RuleInput, parse_bool, parse_interval_ms};
 use pengine::fencing::FenceSetup;
+use pengine::votes::{DeviceState, VoteTrouble};
 use pengine::{Cib, Settings, Snapshot};
 use pengine_controller::core::SbdTimes;
 use pengine_host::sbd;
@@ -87,16 +88,17 @@ fn of_quorum_device(setup: &Setup) -> Option<String> {
     if !setup.has_quorum_device() || !setup.is_active("corosync") {
         return None;
     }
-    let (cause, remedy) = if !setup.is_active(QUORUM_DEVICE_UNIT) {
-        ("corosync-qdevice isn't running", "Run 'systemctl enable --now corosync-qdevice'")
+    let state = if !setup.is_active(QUORUM_DEVICE_UNIT) {
+        DeviceState::Stopped
     } else if setup.number("votes-of-device") == Some(0) {
-        ("the quorum device gives no vote", "'corosync-qdevice-tool -s' shows whether it reaches its server")
-    } else if setup.is_enabled("corosync") && !setup.is_enabled(QUORUM_DEVICE_UNIT) {
-        return Some("corosync-qdevice doesn't start at boot. Run 'systemctl enable corosync-qdevice'".to_owned());
+        DeviceState::Silent
     } else {
-        return None;
+        let is_forgotten = setup.is_enabled("corosync") && !setup.is_enabled(QUORUM_DEVICE_UNIT);
+        return is_forgotten
+            .then(|| "corosync-qdevice doesn't start at boot. Run 'systemctl enable corosync-qdevice'".to_owned());
     };
-    Some(format!("{cause}, so the loss of one node may cost the quorum and stop all resources. {remedy}"))
+    let trouble = VoteTrouble::of_device("this node", state);
+    Some(format!("{}. To fix this, {}", trouble.with_cause(), trouble.remedy()))
 }
 
 fn of_missing_sbd(setup: &Setup, cib: &Cib) -> Option<String> {
@@ -237,7 +239,7 @@ mod tests {
             &[
                 ("sbd-active=inactive", "disks can't fence this node"),
                 ("corosync-qdevice-active=inactive", "corosync-qdevice isn't running"),
-                ("votes-of-device=0", "gives no vote"),
+                ("votes-of-device=0", "gives this node no vote"),
                 ("corosync-qdevice-enabled=disabled", "doesn't start at boot"),
             ],
         );

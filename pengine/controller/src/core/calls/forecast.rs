@@ -175,6 +175,9 @@ impl<'c> Rehearsed<'c> {
     }
 
     fn obstruction(self, aim: &Aim, forecast: &Forecast) -> Option<Obstruction> {
+        if let Some(unready) = self.rehearsal.unready.first() {
+            return Some(Obstruction::Unready(unready.clone()));
+        }
         if let Some(place) = self.rehearsal.refused.first() {
             return Some(refused_restart(place, &self.actions));
         }

@@ -7,6 +7,8 @@ use pengine::record::{AWAITED_DAEMON, COLD_START, FAILED_FENCING, FAILED_START, 
 pub const INCIDENTS: &str = "incidents-";
 /// How the attributes begin that say why an alert agent has failed. The id of the alert follows.
 pub const FAILED_ALERT: &str = "failed-alert-";
+/// How the private attributes begin in which nodes compare the results of `validate-all`. The id of the primitive follows.
+pub const VALIDATION: &str = "validate-all-of-";
 /// After how many milliseconds a node's watchdog resets it. The other records about the watchdog begin like this.
 pub(in crate::core) const WATCHDOG: &str = "#watchdog";
 /// Somebody has cleaned up the resource for which the node was fenced again and again.
@@ -31,6 +33,9 @@ pub fn is_own_record(name: &str) -> bool {
         LOOP_REPAIRED,
         pengine::careful::ASSIGNED,
         pengine::careful::AWAITS_TRIAL,
+        pengine::readiness::CANNOT_RUN,
+        pengine::votes::VOTES,
+        VALIDATION,
     ];
     records.into_iter().any(|record| begins_like(name, record))
 }

@@ -37,9 +37,10 @@ impl Overview<'_> {
         let triage = self.triage(&[]);
         let verdict = self.verdict_on(triage.as_ref()).0;
         if cfg!(debug_assertions) && triage.is_some() {
-            // Which lack of room an explanation names first depends on the order in which the scheduler places.
+            // The order of the issues, and which lack of room an explanation names first, depend on the order in which the scheduler places.
             let mut both = [verdict.clone(), uncounted(|| self.verdict_on(None)).0];
             both.iter_mut().for_each(Verdict::hide_explanations);
+            both.iter_mut().for_each(Verdict::sort_by_subject);
             debug_assert_eq!(both[0], both[1]);
         }
         verdict
@@ -98,6 +99,8 @@ impl Overview<'_> {
         let is_unsupported = |name: &str| unsupported.iter().any(|found| found.resource == name);
         let is_starting = self.executor.state(self.context) == TransitionState::Starting;
         let is_restarting = self.is_rediscovering() || !awaited_daemons(self.context).is_empty();
+        let (has_quorum, is_ignored) = (self.context.members.online().quorum, self.context.acts_as_with_quorum());
+        let mut no_quorum = Issue::problem(IssueKind::NoQuorum { is_ignored }, Remedy::RestoreQuorum);
         verdict.retain(|issue| match &mut issue.what {
             IssueKind::Faulty { is_blocked: false, is_on_several: false, .. } => !is_restarting,
             IssueKind::UncleanNode { node, .. } => !self.only_looks_lost(node),
@@ -117,11 +120,14 @@ impl Overview<'_> {
                 !resources.is_empty()
             }
             // A node's copy of the document may be older than its membership.
-            IssueKind::NoQuorum { .. } => false,
+            IssueKind::NoQuorum { .. } => {
+                (no_quorum.explanation, no_quorum.remedy) = (issue.explanation.clone(), issue.remedy.clone());
+                false
+            }
+            IssueKind::Votes(_) => has_quorum,
             _ => true,
         });
-        let no_quorum = IssueKind::NoQuorum { is_ignored: self.context.acts_as_with_quorum() };
-        verdict.extend((!self.context.members.online().quorum).then(|| Issue::problem(no_quorum, Remedy::RestoreQuorum)));
+        verdict.extend((!has_quorum).then_some(no_quorum));
         verdict.extend(unsupported.iter().map(|found| Issue::problem(found.issue(), None)));
         (verdict, reading)
     }

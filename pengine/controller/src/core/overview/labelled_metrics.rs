@@ -139,13 +139,25 @@ fn candidates(all: &[Redundancy]) -> MetricFamily<'static> {
 }
 
 /// The problems that have an alert of their own.
-fn named_problems(verdict: &Verdict) -> [MetricFamily<'static>; 2] {
+fn named_problems(verdict: &Verdict) -> [MetricFamily<'static>; 4] {
     let subjects = |is_meant: fn(&IssueKind) -> bool| {
         BTreeMap::from_iter(verdict.problems().filter(|issue| is_meant(&issue.what)).map(|issue| (issue.subject(), true)))
     };
     let weakened = subjects(|what| matches!(what, IssueKind::NoCandidate { .. } | IssueKind::UnfitReplica { .. }));
     let looping = subjects(|what| matches!(what, IssueKind::FencingLoop { .. }));
+    let mut unready =
+        MetricFamily::new("gauge", "resource_unready", "Whether a node lacks something that it needs to take a resource over.");
+    let mut lacks_vote =
+        MetricFamily::new("gauge", "vote_missing", "Whether the cluster has quorum, but lacks a vote that it should have.");
+    lacks_vote.add(&[], u8::from(verdict.problems().any(|issue| matches!(issue.what, IssueKind::Votes(_)))));
+    for issue in verdict.problems() {
+        if let IssueKind::Unready(found) = &issue.what {
+            unready.add(&[("resource", &found.resource), ("node", &found.node)], 1);
+        }
+    }
     [
+        unready,
+        lacks_vote,
         flags("resource_redundancy_lost", "Whether a replica stays unfit, or none could take over.", "resource", weakened),
         flags("node_fencing_loop", "Whether a node was fenced repeatedly for the same failed stop.", "node", looping),
     ]

@@ -152,6 +152,14 @@ pub enum SharedChange {
 }
 
 impl SharedState {
+    /// The name, the node and the value of each private attribute whose name begins so.
+    pub fn private_attributes(&self, prefix: &str) -> impl Iterator<Item = (&str, &str, &str)> {
+        let named = self.attributes.iter().filter(move |(name, attribute)| attribute.is_private && name.starts_with(prefix));
+        named.flat_map(|(name, attribute)| {
+            attribute.hidden.iter().filter_map(|(node, value)| Some((name.as_str(), node.as_str(), value.as_deref()?)))
+        })
+    }
+
     /// Makes a change.
     pub fn apply(&mut self, change: &SharedChange, document: &mut Document) {
         match change {

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use super::services::service_of;
 use super::{Audit, Scenario, scenario};
-use crate::analysis::careful::{Policy, decide};
+use crate::analysis::careful::{Policy, REBALANCE, Rebalance, decide};
+use crate::analysis::record::StatusSection;
 use crate::analysis::wanted::wanted_replicas;
 use crate::cib::Cib;
 use crate::model::{ResourceId, SchedulerState, Settings};
@@ -156,5 +157,19 @@ fn lacks_replica(run: &SchedulerState<'_>, clone: ResourceId, leaf: ResourceId, 
         run.is_crowded_out(leaf) || is_beyond_nodes && !nodes.is_empty()
     } else {
         run.is_crowded_out(leaf) && has_open_domain() || (1..rules.min_available).contains(&nodes.len())
+    }
+}
+
+impl Rebalance {
+    /// The loss of a host that the cluster survives now, but not after these moves. An even load may leave no host with enough room for
+    /// the largest resource.
+    pub(crate) fn lost_reserve(&self, cib: &Cib, settings: &Settings) -> Option<Shortage> {
+        let mut after = cib.clone();
+        let mut section = StatusSection::new(&mut after, false);
+        // The plan was made for this CIB, so its holder has one state there, unless the plan is empty.
+        let state = section.node_state(&self.holder, None).ok().filter(|_| !self.is_empty())?;
+        section.set_transient_attribute(state, REBALANCE, &self.to_attribute());
+        section.finish();
+        Admission::Host.check(cib, &after, settings).err()
     }
 }

@@ -7,6 +7,7 @@ use rustc_hash::FxHashMap;
 use super::premises::{Assumption, Premises, has_live_state};
 use super::services::leaves;
 use crate::agent::{Activity, AgentAttribute, AgentModel, DataLock, Instance, Reply};
+use crate::analysis::readiness::{Gap, Unready};
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::Event;
 use crate::cib::{Cib, ElementRef, NameValues};
@@ -21,6 +22,8 @@ pub(super) struct Agents {
     setters: FxHashMap<String, Vec<Setter>>,
     /// The agents that lock the data of a primary.
     locking: FxHashMap<String, AgentModel>,
+    /// The starts that fail, because their nodes lack something.
+    pub unready: BTreeMap<(String, String), Gap>,
 }
 
 /// The locks of these agents, by primitive and node.
@@ -89,6 +92,7 @@ impl Agents {
                 agents.setters.insert(id, setters);
             }
         }
+        agents.unready = Unready::recorded(run).into_iter().map(|found| ((found.resource, found.node), found.gap)).collect();
         let unset = if has_live_state(run.cib) { Vec::new() } else { agents.unset(&run.cluster, read) };
         let assumptions = [
             (!scored.is_empty()).then_some(Assumption::PromotionScores(scored)),
@@ -110,6 +114,10 @@ impl Agents {
     /// The exit status with which an agent refuses an action, if it does.
     pub fn refusal(&self, cluster: &Cluster, action: &ExecutableAction, locks: &mut Locks) -> Option<i32> {
         let (ActionWork::Agent(call), Some(leaf), Some(node)) = (&action.work, action.resource, action.node) else { return None };
+        let is_arrival = !self.unready.is_empty() && matches!(action.task, Task::Start | Task::MigrateFrom);
+        if is_arrival && self.unready.contains_key(&(cluster[leaf].xml_id.clone(), cluster[node].name.clone())) {
+            return Some(Gap::EXIT_STATUS);
+        }
         let reply =
             self.answer(cluster, (&cluster[leaf].xml_id, node), cluster.tasks.name(action.task), call.interval == 0, locks)?;
         reply.reason().map(|_| reply.exit_status())

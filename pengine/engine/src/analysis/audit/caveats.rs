@@ -4,7 +4,9 @@ use super::monitors::Unnoticed;
 use super::premises::Premises;
 use crate::analysis::fencing::{FenceSetup, lacks_watchdog};
 use crate::analysis::membership::never_joined;
+use crate::analysis::readiness::Unready;
 use crate::analysis::redundancy::{Fitness, Redundancy};
+use crate::analysis::votes::VoteTrouble;
 use crate::cib::{Cib, ElementRef};
 use crate::model::{Cluster, NodeId, Settings};
 use crate::read::constraints;
@@ -42,15 +44,16 @@ pub enum Caveat {
         /// Their nodes.
         nodes: Vec<String>,
     },
+    /// A node has found that it couldn't start a resource.
+    Unready(Unready),
+    /// Something is wrong with the votes.
+    Votes(VoteTrouble),
 }
 
 impl Caveat {
     /// Whether the verdict can't be believed without it.
     pub(crate) fn is_grave(&self) -> bool {
-        matches!(
-            self,
-            Self::Unfenceable(_) | Self::NoWatchdog | Self::NeverJoined(_) | Self::UntiedStorage(_) | Self::UnfitReplicas { .. }
-        )
+        !matches!(self, Self::Unmonitored(_) | Self::Obstacles { .. } | Self::Leftovers(_))
     }
 }
 
@@ -69,7 +72,13 @@ pub(super) fn below_scheduler(cib: &Cib, cluster: &Cluster, premises: &Premises,
     #[cfg(not(feature = "check"))]
     let (storage, _) = (Vec::new(), now);
     let watchdog = lacks_watchdog(cib, &cluster.options).then_some(Caveat::NoWatchdog);
-    watchdog.into_iter().chain(absent).chain(storage.into_iter().map(Caveat::UntiedStorage)).collect()
+    let votes = VoteTrouble::of(cib, cluster).filter(|trouble| !trouble.is_of_lost_quorum() && !trouble.is_expected());
+    watchdog
+        .into_iter()
+        .chain(votes.map(Caveat::Votes))
+        .chain(absent)
+        .chain(storage.into_iter().map(Caveat::UntiedStorage))
+        .collect()
 }
 
 pub(super) fn all(setup: Option<&FenceSetup>, unnoticed: &Unnoticed) -> Vec<Caveat> {

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::environment::Environment;
+use super::faults::set_everywhere;
+use super::mishaps::{Mishaps, ResourceFailure};
 use super::old_histories::drop_instance_numbers;
 use super::premises::{Premises, has_live_state};
 use super::services::{Services, leaves, service_of};
@@ -20,8 +22,10 @@ use crate::transition::{ActionWork, ExecutableAction};
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Events {
-    /// The changes of its state.
+    /// The changes of its state. A remote node that fails or goes down stays off, and the connection to it breaks.
     pub injections: Injections,
+    /// The running resources that fail.
+    pub resource_failures: Vec<ResourceFailure>,
     /// Operations that fail when the cluster calls them: `RESOURCE_TASK_INTERVAL@NODE=STATUS`.
     pub failures: Vec<String>,
     /// What is known beyond the CIB, such as the votes.
@@ -33,7 +37,7 @@ pub struct Events {
 impl Events {
     /// Whether the state changes before the cluster plans.
     pub(crate) fn change_state(&self) -> bool {
-        self.injections != Injections::default()
+        self.injections != Injections::default() || !self.resource_failures.is_empty()
     }
 }
 
@@ -56,6 +60,8 @@ pub struct Course {
     pub has_quorum: bool,
     /// The containers of bundle nodes that are active at the end, with their hosts.
     pub containers: BTreeSet<(String, String)>,
+    /// The primitives that have failed and that the cluster doesn't recover, with their nodes. It may take them for healthy.
+    pub(crate) unrecovered: Vec<(String, String)>,
     /// Where the services were at first.
     pub(crate) first_places: Places,
     /// The fence devices.
@@ -80,6 +86,7 @@ pub(crate) struct Start {
     /// The state before the events.
     pub state: State,
     environment: Environment,
+    mishaps: Mishaps,
 }
 
 impl Start {
@@ -94,6 +101,7 @@ impl Start {
         let snapshot = Snapshot::read(&cib, settings);
         let state = State::in_cluster(&cib, &snapshot.run.cluster);
         let (mut environment, _) = Environment::of_snapshot(snapshot, &known_facts(&cib, events));
+        let mut mishaps = Mishaps::as_given(events);
         if events.change_state() {
             if is_new {
                 let configuration = Configuration::read(&cib, settings);
@@ -101,28 +109,43 @@ impl Start {
                 environment.locks = stable.locks;
             }
             let cluster = Snapshot::read(&cib, settings).run.cluster;
-            inject(&mut cib, &cluster, &events.injections, settings.now)?;
+            mishaps = Mishaps::of(events, &cluster)?;
+            inject(&mut cib, &cluster, &mishaps.injections, settings.now)?;
+            set_everywhere(&mut cib, &cluster, &mishaps.attributes)?;
             environment.count_votes(&mut cib);
         }
         add_digests(&mut cib, settings);
-        Ok(Self { cib, state, environment })
+        Ok(Self { cib, state, environment, mishaps })
+    }
+
+    /// The events as the cluster has seen them.
+    pub fn injections(&self) -> &Injections {
+        &self.mishaps.injections
     }
 
     /// What the cluster does from here, and the CIB at the end of that.
-    pub fn run(&self, settings: &Settings, events: &Events, hold: Option<Hold<'_>>) -> (Course, Cib) {
+    pub fn run(&self, settings: &Settings, hold: Option<Hold<'_>>) -> (Course, Cib) {
         let (mut cib, mut recorder) = (self.cib.clone(), Recorder { course: None, surplus: Vec::new(), hold });
         let configuration = Configuration::read(&cib, settings);
         let Ok((stable, services)) =
-            run_observed(&mut cib, settings, &configuration, &self.environment, &events.failures, &mut recorder);
+            run_observed(&mut cib, settings, &configuration, &self.environment, &self.mishaps.failures, &mut recorder);
         let (mut places, is_settled) = (services.into_places(), stable.end == End::Settled);
         let has_same_quorum = cib.root().attr("have-quorum") == self.cib.root().attr("have-quorum");
         let has_steps = recorder.course.as_ref().is_some_and(|course| !course.steps.is_empty());
         for (service, node, role) in recorder.surplus {
             places.entry(service).or_default().entry(node).or_insert(role);
         }
+        let mut unrecovered = self.mishaps.broken.clone();
+        unrecovered.retain(|(service, node)| !stable.has_recovered(service, node));
+        for (service, node) in &unrecovered {
+            if let Some(nodes) = places.get_mut(service) {
+                nodes.remove(node);
+            }
+        }
         (
             Course {
                 places,
+                unrecovered,
                 is_settled,
                 is_unchanged: is_settled && stable.rounds == 0 && !self.environment.has_pending && has_same_quorum && !has_steps,
                 unfenced: stable.unfenced,

@@ -10,7 +10,8 @@ use crate::analysis::careful::Policy;
 use crate::analysis::fencing::{FenceSetup, callers};
 use crate::analysis::record::StatusSection;
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
-use crate::cib::{Cib, NoQuorumPolicy, is_true, parse_integer};
+use crate::analysis::votes::{Votes, member_states};
+use crate::cib::{Cib, NoQuorumPolicy, is_true};
 use crate::model::{Cluster, NodeId, Settings};
 use crate::schedule::Snapshot;
 
@@ -21,6 +22,8 @@ pub(super) struct Environment {
     pub fencing: Option<FenceSetup>,
     /// How many members have quorum.
     pub quorum: usize,
+    /// How corosync counts, if that is recorded, and the caller doesn't know better. It takes the place of that number.
+    pub votes: Option<Votes>,
     pub agents: Agents,
     /// The controller is ours, not that of Pacemaker. A configuration without live state counts as ours.
     pub is_own: bool,
@@ -52,7 +55,9 @@ impl Environment {
         let (nodes, present) = (members.len() - premises.leftovers(cib, cluster).len(), count_members(cib));
         let usual = Cluster::usual_quorum(nodes);
         // Fewer nodes may have quorum now, by a quorum device. Nothing says that even fewer would.
-        let quorum = premises.quorum.unwrap_or(if cluster.has_quorum { usual.min(present) } else { usual });
+        let votes = Votes::recorded(cib).filter(|_| premises.quorum.is_none());
+        let known = premises.quorum.or(votes.as_ref().map(Votes::nodes_for_quorum));
+        let quorum = known.unwrap_or(if cluster.has_quorum { usual.min(present) } else { usual });
 
         let is_all_new = nodes > 0 && present == nodes && !has_live_state(cib);
         let mut assumptions: Vec<Assumption> =
@@ -64,8 +69,11 @@ impl Environment {
         }
         if nodes > 1 && cluster.options.no_quorum_policy != NoQuorumPolicy::Ignore {
             let needs_watchdog = |setup: &FenceSetup| members.iter().any(|node| setup.has_only_watchdog(node));
-            let needs_device =
-                nodes == 2 && quorum == 1 && cluster.options.fencing_enabled && fencing.as_ref().is_some_and(needs_watchdog);
+            let needs_device = votes.is_none()
+                && nodes == 2
+                && quorum == 1
+                && cluster.options.fencing_enabled
+                && fencing.as_ref().is_some_and(needs_watchdog);
             assumptions.push(if needs_device { Assumption::QuorumDevice } else { Assumption::Quorum { needed: quorum, nodes } });
         }
         let mut unfenced = nodes_with_attribute(cib, FAILED_FENCING);
@@ -73,7 +81,7 @@ impl Environment {
         assumptions.extend((!unfenced.is_empty()).then(|| Assumption::FencingKeepsFailing(unfenced.iter().cloned().collect())));
         let is_own = Policy::of(cib) == Policy::Careful || is_of_no_cluster(cib);
         let (accepts_split_brain, has_pending) = (premises.accepts_split_brain, has_pending(cib));
-        (Self { fencing, quorum, agents, is_own, accepts_split_brain, has_pending, locks, caveats, unfenced }, assumptions)
+        (Self { fencing, quorum, votes, agents, is_own, accepts_split_brain, has_pending, locks, caveats, unfenced }, assumptions)
     }
 
     /// Goes on from a cluster that has become stable.
@@ -84,7 +92,8 @@ impl Environment {
 
     /// Takes the quorum away if too few members are left.
     pub fn count_votes(&self, cib: &mut Cib) {
-        if count_members(cib) < self.quorum && cib.root().attr("have-quorum").is_some_and(is_true) {
+        let is_enough = self.votes.as_ref().map_or_else(|| count_members(cib) >= self.quorum, |votes| votes.give_quorum_in(cib));
+        if !is_enough && cib.root().attr("have-quorum").is_some_and(is_true) {
             let mut section = StatusSection::new(cib, false);
             section.set_quorum("false");
             section.finish();
@@ -107,9 +116,7 @@ pub(super) fn cluster_nodes(cluster: &Cluster) -> impl Iterator<Item = NodeId> {
     cluster.node_order.iter().copied().filter(|&node| !cluster[node].is_remote_kind())
 }
 
-/// How many nodes vote. A node needs no running daemon for that.
+/// How many nodes vote.
 pub(super) fn count_members(cib: &Cib) -> usize {
-    let states = cib.section("status").into_iter().flat_map(|status| status.children_named("node_state"));
-    let since = states.filter(|state| !state.attr("remote_node").is_some_and(is_true)).filter_map(|state| state.attr("in_ccm"));
-    since.filter(|since| is_true(since) || parse_integer(since).is_some_and(|time| time > 0)).count()
+    member_states(cib).count()
 }

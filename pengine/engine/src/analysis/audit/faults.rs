@@ -145,14 +145,14 @@ impl Faults {
     ) -> Result<(), SimulateError> {
         let (leaf, node) = place;
         let digests = self.digests.get(&(cluster[leaf].id.clone(), node.to_owned()));
-        let (operation, interval, digest) = match fault {
-            Fault::Start => ("start", 0, digests.map(|[start, _]| start)),
-            Fault::Monitor => ("monitor", monitor_interval(cluster, leaf), digests.map(|[_, monitor]| monitor)),
-            Fault::Stop => ("stop", 0, None),
-            Fault::Reported => ("asyncmon", 0, None),
-        };
         let name = history_name(cluster, leaf);
-        let operations = vec![format!("{name}_{operation}_{interval}@{node}=1")];
+        let (operation, digest) = match fault {
+            Fault::Start => (format!("{name}_start_0@{node}=1"), digests.map(|[start, _]| start)),
+            Fault::Monitor => (failed_monitor(cluster, leaf, node), digests.map(|[_, monitor]| monitor)),
+            Fault::Stop => (format!("{name}_stop_0@{node}=1"), None),
+            Fault::Reported => (format!("{name}_asyncmon_0@{node}=1"), None),
+        };
+        let operations = vec![operation];
         inject(cib, cluster, &Injections { operations, ..Injections::default() }, now)?;
         let mut section = StatusSection::new(cib, false);
         let state = section.node_state(node, None)?;
@@ -164,6 +164,11 @@ impl Faults {
     }
 }
 
+/// The result of the monitor that finds a failure of a running primitive, as a simulation expects it.
+pub(super) fn failed_monitor(cluster: &Cluster, leaf: ResourceId, node: &str) -> String {
+    format!("{}_monitor_{}@{node}=1", history_name(cluster, leaf), monitor_interval(cluster, leaf))
+}
+
 fn set_standby(cib: &mut Cib, node: &str) -> Result<(), StateError> {
     let mut section = StatusSection::new(cib, false);
     let state = section.node_state(node, None)?;
@@ -173,11 +178,11 @@ fn set_standby(cib: &mut Cib, node: &str) -> Result<(), StateError> {
 }
 
 /// The attributes which say that starts of these resources failed, so often that the cluster doesn't try again.
-fn final_fail_counts(cluster: &Cluster, leaves: &[ResourceId]) -> impl Iterator<Item = (String, String)> {
+pub(super) fn final_fail_counts(cluster: &Cluster, leaves: &[ResourceId]) -> impl Iterator<Item = (String, String)> {
     start_names(cluster, leaves).into_iter().map(|name| (format!("fail-count-{name}#start_0"), "INFINITY".to_owned()))
 }
 
-fn set_everywhere(cib: &mut Cib, cluster: &Cluster, attributes: &[(String, String)]) -> Result<(), StateError> {
+pub(super) fn set_everywhere(cib: &mut Cib, cluster: &Cluster, attributes: &[(String, String)]) -> Result<(), StateError> {
     if attributes.is_empty() {
         return Ok(());
     }
@@ -193,7 +198,7 @@ fn set_everywhere(cib: &mut Cib, cluster: &Cluster, attributes: &[(String, Strin
 }
 
 /// The starts of these resources on all nodes.
-fn failing_starts(cluster: &Cluster, leaves: &[ResourceId]) -> Vec<String> {
+pub(super) fn failing_starts(cluster: &Cluster, leaves: &[ResourceId]) -> Vec<String> {
     let names = start_names(cluster, leaves);
     online_nodes(cluster).flat_map(|node| names.iter().map(move |name| format!("{name}_start_0@{node}=1"))).collect()
 }
@@ -212,7 +217,7 @@ fn online_nodes(cluster: &Cluster) -> impl Iterator<Item = &str> {
 }
 
 /// The name of a resource in the histories.
-fn history_name(cluster: &Cluster, resource: ResourceId) -> &str {
+pub(super) fn history_name(cluster: &Cluster, resource: ResourceId) -> &str {
     cluster[resource].history_name.as_ref().unwrap_or(&cluster[resource].id)
 }
 

@@ -40,7 +40,7 @@ impl Loop {
     /// The loop that a cluster is in already, if any.
     pub(super) fn of(cib: &Cib, settings: &Settings, premises: &Premises) -> Option<Self> {
         let events = Events { premises: premises.clone(), takes_state_as_it_is: true, ..Events::default() };
-        let course_of = |cib: Cib| Start::of(cib, settings, &events).map(|start| start.run(settings, &events, None).0);
+        let course_of = |cib: Cib| Start::of(cib, settings, &events).map(|start| start.run(settings, None).0);
         let course = course_of(cib.clone()).ok().filter(|course| !course.is_settled && !course.steps.is_empty())?;
         let resources = BTreeSet::from_iter(course.steps.into_iter().map(|step| step.subject));
         let cluster = Snapshot::read(cib, settings).run.cluster;

@@ -8,7 +8,7 @@ use super::loops::Loop;
 use super::premises::is_of_no_cluster;
 use crate::analysis::careful::Policy;
 use crate::analysis::outcome::{Outcome, State, Step};
-use crate::analysis::simulate::SimulateError;
+use crate::analysis::simulate::{Injections, SimulateError};
 use crate::cib::{Cib, ElementRef};
 use crate::model::Settings;
 
@@ -32,6 +32,10 @@ pub struct Prediction {
     pub outcome: Outcome,
     /// The actions in their order.
     pub steps: Vec<Step>,
+    /// The events as the cluster sees them, in the form that a simulation of the first transition needs.
+    pub injections: Injections,
+    /// The primitives that have failed, but that the cluster takes for healthy in the end, with their nodes.
+    pub unnoticed: Vec<(String, String)>,
     /// The CIB directly after the events.
     pub start: Cib,
     /// The CIB at the end.
@@ -95,15 +99,21 @@ impl Situation {
     pub fn predict_after(&self, changed: &Self, events: &Events) -> Result<Prediction, SimulateError> {
         let events = Events { premises: changed.premises.clone(), takes_state_as_it_is: true, ..events.clone() };
         let start = Start::of(changed.cib.clone(), &changed.settings, &events)?;
-        let (course, end) = start.run(&changed.settings, &events, None);
+        let (course, end) = start.run(&changed.settings, None);
         // Each state costs a reading of the whole document, and the start has made one.
         let is_at_rest = course.is_unchanged && !events.change_state();
         let after = if is_at_rest { start.state.clone() } else { State::of(&end, &changed.settings) };
+        let injections = start.injections().clone();
+        let mut unnoticed = course.unrecovered.clone();
+        unnoticed.retain(|(name, node)| after.works_on(name, node));
+        let after = after.knowing_off(&events.injections.node_fail).knowing_failed(&course.unrecovered);
         let before = if std::ptr::eq(self, changed) { start.state } else { State::of(&self.cib, &self.settings) };
-        let outcome = Outcome::between(&before, &after.knowing_off(&events.injections.node_fail), &course.steps);
+        let outcome = Outcome::between(&before, &after, &course.steps);
         Ok(Prediction {
             outcome: Outcome { is_unstable: !course.is_settled, swapping: course.swapping.into_iter().collect(), ..outcome },
             steps: course.steps,
+            injections,
+            unnoticed,
             start: start.cib,
             end,
         })
@@ -136,7 +146,7 @@ fn nodes(cib: &Cib) -> impl Iterator<Item = ElementRef<'_>> {
 /// The CIB of a cluster that has done all that it can before some events.
 pub(crate) fn settled(cib: Cib, settings: &Settings, events: &Events) -> Result<Cib, SimulateError> {
     let (calm, is_new) = (Events { premises: events.premises.clone(), ..Events::default() }, is_of_no_cluster(&cib));
-    let mut cib = Start::of(cib, settings, &calm)?.run(settings, &calm, None).1;
+    let mut cib = Start::of(cib, settings, &calm)?.run(settings, None).1;
     // A configuration without live state counts as ours, also now that it has one.
     if let Some(status) = cib.root().child("status").map(ElementRef::element_id).filter(|_| is_new) {
         cib.tree_mut().set(status, Policy::MARK.0, Policy::MARK.1);

@@ -13,6 +13,8 @@ use crate::analysis::blocked::Blocker;
 use crate::analysis::careful::AvoidableLoss;
 use crate::analysis::explain::{Chain, Effect, Fact, NodeEvent, Subject, Tool, chains};
 use crate::analysis::fencing::callers;
+use crate::analysis::readiness::Unready;
+use crate::analysis::votes::VoteTrouble;
 use crate::cib::edit::MoveKind;
 use crate::cib::{Cib, NoQuorumPolicy};
 use crate::model::{Cluster, NodeId};
@@ -168,6 +170,10 @@ pub enum Cause {
     Decision(Vec<Chain>),
     /// Another placement would have room.
     Avoidable(AvoidableLoss),
+    /// A node that should take over lacks something.
+    Unready(Unready),
+    /// The votes that are left give no quorum.
+    Votes(VoteTrouble),
 }
 
 impl Audit {
@@ -257,11 +263,16 @@ impl Audit {
         let cluster = &snapshot.run.cluster;
         let no_device = snapshot.misses_fence_device().then_some(Cause::NoFenceDevice);
         let (left, needed) = (count_members(cib), self.environment.quorum);
+        let lacks_quorum = !cluster.has_quorum && cluster.options.no_quorum_policy != NoQuorumPolicy::Ignore;
         if cluster_nodes(cluster).next().is_none() {
             std::iter::once(Cause::NoNodes).chain(no_device).collect()
         } else if !cluster_nodes(cluster).any(|node| cluster[node].online) {
             vec![Cause::NoNodeLeft]
-        } else if !cluster.has_quorum && left < needed && cluster.options.no_quorum_policy != NoQuorumPolicy::Ignore {
+        } else if lacks_quorum
+            && let Some(lack @ VoteTrouble::TooFew(_)) = self.environment.votes.as_ref().and_then(|votes| votes.lack_in(cib))
+        {
+            vec![Cause::Votes(lack)]
+        } else if lacks_quorum && left < needed {
             vec![Cause::NoQuorum { left, needed }]
         } else if let Some(cause) = no_device {
             vec![cause]
@@ -273,10 +284,28 @@ impl Audit {
                 |chain: &Chain| matches!(chain.fact, Fact::Obstacle { .. } | Fact::Colocation { .. } | Fact::NoNodeApart { .. });
             let may_be_avoidable = matches!(&decision, Some(Cause::Decision(chains)) if chains.iter().any(lacks_room));
             let avoidable = may_be_avoidable.then(|| snapshot.schedule().avoidable_loss(services)).flatten();
-            decision.into_iter().chain(blockers).chain(avoidable.map(Cause::Avoidable)).collect()
+            self.with_unready(decision).into_iter().chain(blockers).chain(avoidable.map(Cause::Avoidable)).collect()
         } else {
             stable.unfenced.iter().map(|node| self.unfenced(cluster, node)).collect()
         }
+    }
+
+    /// Puts what a node lacks in the place of the failed start that stands for it.
+    fn with_unready(&self, decision: Option<Cause>) -> Vec<Cause> {
+        let Some(Cause::Decision(chains)) = decision else { return Vec::from_iter(decision) };
+        let (mut causes, mut others) = (Vec::new(), Vec::new());
+        for chain in chains {
+            if let Fact::Failure { resource, node, .. } = &chain.fact
+                && let Some(((resource, node), gap)) =
+                    self.environment.agents.unready.get_key_value(&(base_name(resource).to_owned(), node.clone()))
+            {
+                causes.push(Cause::Unready(Unready { resource: resource.clone(), node: node.clone(), gap: gap.clone() }));
+            } else {
+                others.push(chain);
+            }
+        }
+        causes.extend((!others.is_empty()).then_some(Cause::Decision(others)));
+        causes
     }
 
     fn unfenced(&self, cluster: &Cluster, node: &str) -> Cause {

@@ -3,13 +3,15 @@
 use super::{Code, collector::FindingCollector};
 use crate::analysis::careful::Policy;
 use crate::analysis::fencing::FenceSetup;
+use crate::analysis::votes::Votes;
 use crate::cib::{Cib, ElementRef};
 use crate::model::Cluster;
 
 pub(super) fn check(collector: &mut FindingCollector<'_>, cib: &Cib, cluster: &Cluster, setup: &FenceSetup) {
     // This delay is for the node with the higher priority, so it needs resources with a priority.
     let has_priorities = || cluster.resources.iter().any(|(_, resource)| resource.priority != 0);
-    if is_for_pengined(cib) || cluster.options.priority_fencing_delay_ms > 0 && has_priorities() {
+    let has_one_survivor = Votes::recorded(cib).is_some_and(|votes| votes.decide_splits());
+    if is_for_pengined(cib) || has_one_survivor || cluster.options.priority_fencing_delay_ms > 0 && has_priorities() {
         return;
     }
     let ([one, other], None) = (setup.members(), setup.unfenceable_nodes().next()) else { return };

@@ -60,6 +60,7 @@ pub(crate) enum Next<'e> {
     /// The node is unknown for an attempt to connect, because the CIB doesn't show one that is under way.
     Starts(Option<&'e str>),
     CannotStart(&'e str),
+    CannotPromote(&'e str),
     Promoted(&'e str),
     Demoted(&'e [String]),
     ChangesRole(Role),
@@ -232,6 +233,14 @@ impl Explanation {
         }
         if let Some(part) = self.parts.iter().find(|part| part.role == Role::Promoted && part.next_role != Role::Promoted) {
             return Some(Next::Demoted(&part.active_on));
+        }
+        let has_primary = self.parts.iter().any(|part| part.role == Role::Promoted);
+        for part in self.parts.iter().filter(|_| !has_primary) {
+            if let Some(node) =
+                part.assigned_to.iter().find(|node| self.has_action(&part.resource, "promote", node, Verdict::Impossible))
+            {
+                return Some(Next::CannotPromote(node));
+            }
         }
         let restarts = self.parts.iter().filter(|part| has(part, "stop") && has(part, "start")).count();
         (restarts > 0).then_some(Next::Restarts { is_whole: restarts == self.parts.len() })

@@ -4,7 +4,7 @@ use super::context::{ExplainContext, with_causes};
 use super::{ActionExplanation, ChangeNote, ContributionNote, FORMAT, NodeCondition, PlacementLink, Unknown};
 use crate::analysis::careful::{Policy, decide};
 use crate::cib::{Cib, Score};
-use crate::model::{Kind, NodeId, ResourceId, Role, SchedulerState, Settings};
+use crate::model::{Kind, NodeId, ResourceId, Role, SchedulerState, Settings, Task};
 use crate::read::history::{CountedFailures, update_fail_count};
 use crate::schedule::{Planner, Schedule};
 
@@ -162,8 +162,21 @@ impl ExplainContext<'_, '_> {
             active_on: self.active_on(id),
             assigned_to: self.assigned(id).map(|node| self.node_name(node)),
             role: self.run[id].role,
-            next_role: self.run[id].next_role,
+            next_role: if self.cannot_promote(id) && self.run[id].role == Role::Unpromoted {
+                Role::Unpromoted
+            } else {
+                self.run[id].next_role
+            },
         }
+    }
+
+    /// Whether a primitive is chosen as a new primary, and its promotion can't run.
+    pub(crate) fn cannot_promote(&self, leaf: ResourceId) -> bool {
+        let (resource, promotions) = (&self.run[leaf], self.run.plan.with_task(leaf, Task::Promote));
+        resource.next_role == Role::Promoted
+            && resource.role != Role::Promoted
+            && !promotions.is_empty()
+            && promotions.iter().all(|&promotion| !self.run[promotion].runnable)
     }
 
     fn active_on(&self, id: ResourceId) -> Vec<String> {

@@ -27,6 +27,12 @@ impl WatchdogObstacle {
     /// The transient node attribute in which the coordinator records an obstacle that only corosync shows.
     pub const ATTRIBUTE: &str = "#watchdog-obstacle";
 
+    /// The obstacle of a watchdog with this timeout, if corosync waits up to so long for a quorum device.
+    #[must_use]
+    pub fn of_quorum_device(watchdog_ms: u64, sync_ms: u64) -> Option<Self> {
+        (watchdog_ms < sync_ms).then_some(Self::SlowQuorumDevice)
+    }
+
     /// Its value in that attribute.
     #[must_use]
     pub fn name(self) -> &'static str {

@@ -111,6 +111,20 @@ impl State {
         self
     }
 
+    pub(crate) fn works_on(&self, primitive: &str, node: &str) -> bool {
+        self.primitives.get(primitive).is_some_and(|primitive| primitive.places.contains_key(node))
+    }
+
+    /// The same for somebody who knows that these primitives don't work on these nodes, although the cluster may not.
+    pub(crate) fn knowing_failed(mut self, places: &[(String, String)]) -> Self {
+        for (name, node) in places {
+            if let Some(primitive) = self.primitives.get_mut(name) {
+                primitive.places.remove(node);
+            }
+        }
+        self
+    }
+
     /// The primitives that have failed somewhere, or that were on a lost node.
     #[cfg(feature = "configure")]
     pub(crate) fn interrupted(&self) -> impl Iterator<Item = &str> {

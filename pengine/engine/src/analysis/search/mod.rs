@@ -22,6 +22,7 @@ mod trials;
 mod wish;
 
 pub use super::audit::course::{Course, Events, Hold, Places};
+pub use super::audit::mishaps::ResourceFailure;
 pub use super::outcome::{Act, Step};
 pub use effects::SideEffect;
 pub use harm::Danger;
@@ -85,21 +86,20 @@ pub struct Future<'f> {
     pub course: Course,
     start: Start,
     settings: &'f Settings,
-    events: &'f Events,
 }
 
 impl<'f> Future<'f> {
     /// Also returns the CIB at the end.
-    fn of(cib: Cib, settings: &'f Settings, events: &'f Events) -> Result<(Self, Cib), SimulateError> {
+    fn of(cib: Cib, settings: &'f Settings, events: &Events) -> Result<(Self, Cib), SimulateError> {
         let start = Start::of(cib, settings, events)?;
-        let (course, end) = start.run(settings, events, None);
-        Ok((Self { course, start, settings, events }, end))
+        let (course, end) = start.run(settings, None);
+        Ok((Self { course, start, settings }, end))
     }
 
     /// Its course while some actions don't end.
     #[must_use]
     pub fn course_without(&self, hold: Hold<'_>) -> Course {
-        self.start.run(self.settings, self.events, Some(hold)).0
+        self.start.run(self.settings, Some(hold)).0
     }
 }
 

@@ -48,7 +48,7 @@ pub(crate) fn search(
     let started = (events.change_state() && !has_live_state(cib)).then(|| settled(cib.clone(), settings, events)).transpose()?;
     let cib = started.as_ref().unwrap_or(cib);
     let (future, end) = Future::of(cib.clone(), settings, events)?;
-    let after = State::of(&end, settings).knowing_off(&events.injections.node_fail);
+    let after = State::of(&end, settings).knowing_off(&events.injections.node_fail).knowing_failed(&future.course.unrecovered);
     let outcome = Outcome::between(&State::of(cib, settings), &after, &future.course.steps);
     let misses = expectations.misses(&future);
     let lacks_quorum = !future.course.has_quorum;

@@ -116,12 +116,27 @@ impl Trials<'_> {
         if hits.first().is_some_and(|best| !best.is_sweeping()) {
             hits.retain(|hit| !hit.is_sweeping());
         }
+        #[cfg(feature = "check")]
+        hits.retain(|hit| !self.would_be_refused(&hit.solution));
         let count = hits.iter().filter(|hit| hit.is_harmless()).count();
         // A diagnosis may offer a dangerous change under a condition, for those who can't wait for a lost node.
         if self.breadth != Breadth::Blamed {
             hits.truncate(if count > 0 { count.min(OFFERED) } else { WARNED });
         }
         (hits.drain(..).map(|hit| hit.solution).collect(), effort)
+    }
+
+    /// Whether a change gives the configuration an error, so that its command would be refused. Constraints that contradict each other
+    /// always cost a service, so only such changes are checked.
+    #[cfg(feature = "check")]
+    fn would_be_refused(&self, solution: &Solution) -> bool {
+        if !solution.also.iter().any(SideEffect::is_loss) {
+            return false;
+        }
+        let mut changed = self.cib.clone();
+        solution.measure.apply(&mut changed, self.ties.cluster);
+        let findings = crate::analysis::check::check_change(&self.cib.to_xml(), &changed.to_xml(), None, self.settings.now);
+        findings.iter().any(|finding| finding.severity == crate::model::Severity::Error)
     }
 
     /// Searches in an excerpt, and confirms the best hits with the whole cluster. Other resources count as load, so the excerpt may

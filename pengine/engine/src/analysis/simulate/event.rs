@@ -146,6 +146,22 @@ pub enum SimulateError {
     /// An operation can't be injected for this resource (SIM-77).
     #[error("{0}")]
     Refused(Refusal),
+    /// A resource that should fail doesn't run.
+    #[error("'{resource}' doesn't run{}, so it can't fail", .node.as_ref().map(|node| format!(" on {node}")).unwrap_or_default())]
+    NotRunning {
+        /// The resource.
+        resource: String,
+        /// The node that was named.
+        node: Option<String>,
+    },
+    /// A group that should fail has several members.
+    #[error("'{resource}' has several resources; choose the one that fails: {}", .members.join(", "))]
+    SeveralPrimitives {
+        /// The group, or the clone around it.
+        resource: String,
+        /// Its primitives.
+        members: Vec<String>,
+    },
     /// The configuration is past a limit.
     #[error(transparent)]
     PastLimit(#[from] crate::base::limits::Excess),

@@ -11,8 +11,10 @@ use super::{AwaitedPrimary, Circumstances, Hindrance, Restraint, Shortfall, Want
 use crate::analysis::careful::Policy;
 use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::left_alone::LeftAlone;
+use crate::analysis::readiness::Unready;
 use crate::analysis::record::Entry;
 use crate::analysis::redundancy::Redundancy;
+use crate::analysis::votes::VoteTrouble;
 use crate::cib::Score;
 use crate::cib::edit::MoveKind;
 use crate::cib::{Cib, NoQuorumPolicy};
@@ -44,6 +46,10 @@ pub struct Assessment {
     pub replicas: Vec<super::ReplicaIssue>,
     /// Who could take over from each primary.
     pub redundancy: Vec<Redundancy>,
+    /// The nodes that couldn't start a resource which may fail over to them.
+    pub unready: Vec<Unready>,
+    /// What is wrong with the votes.
+    pub votes: Option<VoteTrouble>,
     /// `no-quorum-policy` is `ignore`.
     pub ignores_quorum: bool,
 }
@@ -98,6 +104,8 @@ impl Assessment {
             passed_over: bans.get(&BanReason::FailedPromotion).cloned().unwrap_or_default(),
             refused: bans.get(&BanReason::RefusedMigration).cloned().into_iter().flatten().collect(),
             redundancy: Redundancy::all(&plain.run),
+            unready: Unready::relevant(&plain.run),
+            votes: VoteTrouble::of(plain.run.cib, &plain.run.cluster),
             unmoved: unmoved(&plan.run),
             replicas: super::ReplicaIssue::all(&plan.run),
             without_ticket: without_ticket(&plain.run),

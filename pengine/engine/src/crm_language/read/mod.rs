@@ -82,6 +82,8 @@ pub(super) fn read_command(
         let word = first.text.clone();
         let problem = if SHELL_WORDS.contains(&word.as_str()) {
             Problem::ShellCommand { word }
+        } else if text.follows_gap {
+            Problem::EmptyLineAfterBackslash { word }
         } else if KEYWORDS.iter().any(|keyword| keyword.eq_ignore_ascii_case(&word)) {
             Problem::MissingBackslash { word }
         } else {

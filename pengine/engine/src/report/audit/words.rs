@@ -88,6 +88,8 @@ impl Display for Caveat {
                 listed(nodes, "nodes")
             ),
             Self::UntiedStorage(message) => f.write_str(message),
+            Self::Unready(unready) => unready.fmt(f),
+            Self::Votes(trouble) => write!(f, "{}. To fix this, {}", trouble.with_cause(), trouble.remedy()),
             Self::UnfitReplicas { resource, nodes } => {
                 write!(f, "{resource} can't take over on {}; 'pengine explain {resource}' says why", listed(nodes, "nodes"))
             }
@@ -131,6 +133,8 @@ impl Display for Cause {
                 write!(f, "The planned actions have to wait for {behind}, which {state}.")
             }
             Self::Avoidable(loss) => loss.fmt(f),
+            Self::Unready(unready) => write!(f, "{unready}."),
+            Self::Votes(trouble) => write!(f, "The cluster has no quorum: {}.", trouble.cause()),
             Self::Decision(chains) => f.write_str(&fact_sentences(chains).join(" ")),
         }
     }

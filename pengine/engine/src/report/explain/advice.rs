@@ -1,6 +1,6 @@
 //! Advice that follows from the facts, and can't be tried on a copy.
 
-use crate::analysis::explain::{Bond, Chain, Effect, Fact, FailureNote, Suspicion, Tool, Troubles, Wait};
+use crate::analysis::explain::{Bond, Chain, Effect, Fact, FailureNote, NodeEvent, Suspicion, Tool, Troubles, Wait};
 use crate::model::Role;
 
 use super::commands::{cleanup, confirm_off, refresh};
@@ -73,6 +73,14 @@ pub(in crate::report) fn for_failure(resource: &str, node: &str, failure: &Failu
         Suspicion::BadParameters => format!(
             "the agent rejects the parameters of {resource}: correct them, or whatever they refer to, such as a file or a device"
         ),
+        Suspicion::Unimplemented => format!(
+            "the agent of {resource} doesn't implement the action {operation} (exit status 3). Add that action, or use another agent. \
+             Each agent must implement start, stop and monitor, and a stop must succeed also if the service isn't running"
+        ),
+        Suspicion::NoPermission => format!(
+            "the agent of {resource} lacks a permission on {node} (exit status 4). Check the owners and modes of its program and its \
+             files, and the denials of SELinux or AppArmor"
+        ),
         Suspicion::FailedStop => format!("find out why the stop of {resource} fails, and fix that"),
     })
 }
@@ -102,6 +110,10 @@ fn for_fact(fact: &Fact, troubles: &Troubles, tool: Tool) -> Vec<String> {
         Fact::ParametersChanged { resource, is_reloaded: false } => {
             vec![format!("to avoid the restart, restore the old parameters of {resource}")]
         }
+        Fact::Node { node, event: NodeEvent::Joining } => vec![format!(
+            "if {node} stays pending, start the cluster manager there, or fence the node. With node-pending-timeout, the cluster fences \
+             such a node by itself"
+        )],
         Fact::OrderingLoop { .. } => {
             vec!["remove one of the order constraints of the loop; 'pengine check' names them".to_owned()]
         }

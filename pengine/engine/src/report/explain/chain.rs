@@ -107,8 +107,8 @@ fn failure_essence(chain: &Chain) -> Option<(&str, impl PartialEq)> {
 }
 
 /// Begins a sentence with a capital letter, unless it begins with a name.
-fn sentence(clause: &str) -> String {
-    let capital = [("the ", "The "), ("no ", "No "), ("somebody ", "Somebody ")].into_iter();
+pub(super) fn sentence(clause: &str) -> String {
+    let capital = [("the ", "The "), ("no ", "No "), ("somebody ", "Somebody "), ("if ", "If ")].into_iter();
     let text = capital.into_iter().find_map(|(small, capital)| Some(format!("{capital}{}", clause.strip_prefix(small)?)));
     format!("{}.", text.as_deref().unwrap_or(clause))
 }

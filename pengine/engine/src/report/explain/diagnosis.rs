@@ -106,8 +106,12 @@ impl Diagnosis {
             self.chains.iter().any(|chain| matches!(&chain.fact, Fact::Decision { cause } if *cause == answer.cause))
         };
         passages.extend(self.answer.iter().filter(|answer| !is_said(answer)).flat_map(|answer| answer.passages(is_explained)));
-        passages.extend(self.observations.iter().flat_map(Observation::passages));
         let mut passages: Vec<_> = headed(headlines, passages).collect();
+        for observation in &self.observations {
+            // That a loss is avoidable is no further cause of it, but a finding to act on.
+            let topic = if matches!(observation, Observation::Avoidable(_)) { Topic::Findings } else { Topic::Events };
+            passages.extend(observation.passages().into_iter().map(|passage| (topic, passage)));
+        }
         // Each remedy would end the maintenance, which is not safe before the remote nodes can be reached.
         let remedies = if self.troubles.unconnected.is_empty() { self.what_helps() } else { Vec::new() };
         let has_remedy = !remedies.is_empty()

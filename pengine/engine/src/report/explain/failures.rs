@@ -1,6 +1,6 @@
 //! The failures in an answer, for a caller that has evidence on them.
 
-use crate::agent::error_reading;
+use crate::agent::{error_reading, trigger_reading};
 use crate::analysis::explain::{Chain, Diagnosis, Fact, Observation};
 use crate::cib::TimeZone;
 use crate::read::history::matching::base_name;
@@ -31,16 +31,17 @@ impl Chain {
         }
     }
 
-    /// Adapts the advice to the evidence on an operation of a primitive: its lines that name errors, and whether the service was gone.
+    /// Adapts the advice to the evidence on an operation of a primitive: its lines that name errors, those about earlier changes on the
+    /// node, and whether the service was gone.
     #[doc(hidden)]
-    pub fn weigh_evidence(&mut self, (primitive, operation): (&str, &str), errors: &[&str], has_exited: bool) {
+    pub fn weigh_evidence(&mut self, (primitive, operation): (&str, &str), errors: &[&str], changes: &[&str], has_exited: bool) {
         if let Fact::Failure { resource, failure, .. } = &mut self.fact
             && base_name(resource) == primitive
             && failure.operation == operation
         {
             let signs = &mut failure.signs;
             (signs.has_exited, signs.has_error) = (has_exited, !errors.is_empty());
-            signs.reading = errors.iter().find_map(|line| error_reading(line));
+            signs.reading = errors.iter().find_map(|line| error_reading(line)).or_else(|| trigger_reading(changes));
         }
     }
 }

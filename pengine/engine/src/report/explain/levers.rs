@@ -43,7 +43,8 @@ impl Lever {
                 crate::analysis::fencing::RACE_DELAY_MS / 1000
             ),
             Self::AwaitsJoin { node, limit } => format!(
-                "The cluster waits for the cluster manager on {node}. It fences the node only if node-pending-timeout is above 0, and \
+                "The cluster waits for the cluster manager on {node}: corosync runs there, but the manager has not joined. Until then, \
+                 nothing can be probed there, and what may be running there is not started elsewhere. The cluster fences the node only if node-pending-timeout is above 0, and \
                  has passed{}.",
                 setting_text(Some(limit))
             ),

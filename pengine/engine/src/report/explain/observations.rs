@@ -1,5 +1,6 @@
 //! Says what the input shows of the layers below the scheduler, and what helps there.
 
+use super::chain::sentence;
 use super::commands::{confirm_off, remove_node, run_by_hand};
 use super::words::{names_text, pin_text};
 use crate::agent::Reading;
@@ -37,6 +38,8 @@ impl Observation {
                 );
                 (text, Vec::new(), None)
             }
+            Self::Votes(trouble) => (sentence(&trouble.with_cause()), Vec::new(), None),
+            Self::Unready(unready) => (format!("{unready}."), Vec::new(), None),
             Self::NoQuorumAlone => {
                 let text = "One of two nodes keeps quorum only if corosync.conf sets two_node, or if it has the vote of a quorum device. With \
                     two_node, a node that has restarted corosync also waits until it has seen the other one (wait_for_all).";
@@ -155,6 +158,8 @@ impl Observation {
                 ]
             }
             Self::RefusesChanges => Vec::new(),
+            Self::Votes(trouble) => vec![trouble.remedy()],
+            Self::Unready(unready) => vec![unready.remedy()],
             Self::NoQuorumAlone => {
                 vec!["check the votes and flags with 'corosync-quorumtool -s'. For the future, set two_node: 1, or add a quorum device".to_owned()]
             }
@@ -250,6 +255,8 @@ impl serde::Serialize for Observation {
             Self::WaitsForAll { .. } => "wait_for_all",
             Self::RefusesChanges => "refuses_changes",
             Self::NoQuorumAlone => "no_quorum_alone",
+            Self::Votes(_) => "votes",
+            Self::Unready(_) => "unready_node",
             Self::LostToken { .. } => "lost_token",
             Self::Interrupted { .. } => "interrupted",
             Self::NeverJoined { .. } => "never_joined",
@@ -282,9 +289,10 @@ pub(super) fn without_coordinator(
 
 /// Whether corosync's configuration may be the cause.
 fn suspects_corosync(observations: &[Observation]) -> bool {
-    observations
-        .iter()
-        .any(|one| matches!(one, Observation::NoCoordinator | Observation::WaitsForAll { .. } | Observation::NoQuorumAlone))
+    observations.iter().any(|one| match one {
+        Observation::Votes(trouble) => trouble.is_of_lost_quorum(),
+        _ => matches!(one, Observation::NoCoordinator | Observation::WaitsForAll { .. } | Observation::NoQuorumAlone),
+    })
 }
 
 impl NodeDiagnosis {
@@ -324,6 +332,9 @@ impl Diagnosis {
             return vec![format!("find out what happened to {resource} on {node} between {since} and {until}")];
         }
         let mut steps = vec![format!("read the log of {node}: journalctl --since '{since}' --until '{until}'")];
+        if failure.lacks_agent() {
+            return steps;
+        }
         if failure.operation == "start"
             && !self.explanation.runs()
             && !self.explanation.failed

@@ -42,7 +42,8 @@ pub(super) fn link_text(link: &PlacementLink) -> String {
         }
         PlacementReason::Stays { node, score } => {
             format!(
-                "{resource} has the same score ({score}) on {here} and {node}, so it stays on {here}, where it is already running"
+                "{resource} has the same score ({score}) on {here} and {node}, so it stays on {here}, where it is already running. \
+                 After a stop, it would go to the node with less load, which by default is the one with fewer resources"
             )
         }
         PlacementReason::Tie { node, score } => {

@@ -197,6 +197,7 @@ fn next_text(next: &Next<'_>) -> String {
         Next::Starts(None) => "will start".to_owned(),
         Next::Starts(Some(node)) => format!("will be started on {node}"),
         Next::CannotStart(node) => format!("its start on {node} is blocked"),
+        Next::CannotPromote(node) => format!("its promotion on {node} is blocked"),
         Next::Promoted(node) => format!("will be promoted on {node}"),
         Next::Demoted(nodes) => format!("will be demoted on {}", nodes.join(", ")),
         Next::ChangesRole(role) => format!("will be {} there", role.as_str().to_lowercase()),

@@ -7,7 +7,7 @@ use super::log::{LogEntry, add_downtimes};
 use super::moment::Moment;
 use super::outcome::{Course, Outcome as Progress};
 use super::steps::outcome_steps;
-use crate::analysis::outcome::{EffectKind, Outcome, Step};
+use crate::analysis::outcome::{Act, EffectKind, Outcome, Step};
 use crate::read::history::matching::base_name;
 
 /// A new plan that comes so many seconds after the last action begins a new incident.
@@ -65,6 +65,10 @@ impl<'m> OpenIncident<'m> {
         let before = self.last;
         let is_event = |cause: &Cause| match cause {
             Cause::Failure { operation } => operation.interval_ms > 0 || operation.operation == "asyncmon",
+            // A remote node comes online because this incident has started its connection.
+            Cause::Node { node, change: NodeChange::Joined } => {
+                self.steps.iter().all(|step| step.subject != *node || step.act != Act::Start)
+            }
             Cause::Node { change, .. } => *change != NodeChange::Left,
             Cause::Quorum { .. } | Cause::Ticket { .. } | Cause::Forgotten { .. } => true,
             _ => false,

@@ -32,6 +32,6 @@ pub use entry::{History, HistoryEntry};
 pub use incident::Incident;
 pub use log::{ActionLog, Actions, Clues, Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
 pub use moment::{Moment, PlannedChange};
-pub use past::{Departure, LogLine, PastChange, PastFencing};
+pub use past::{Departure, DownLink, LogLine, PastChange, PastFencing, Reset};
 pub use request::Requested;
 pub use timeline::Timeline;

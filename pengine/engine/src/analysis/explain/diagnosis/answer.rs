@@ -68,6 +68,9 @@ impl ExplainContext<'_, '_> {
         if self.lacks_promotion(asked) {
             return Some(MainCause::NotPromoted { resource, nodes: self.promotions(asked) });
         }
+        if cluster.leaves(asked).into_iter().any(|leaf| self.cannot_promote(leaf)) {
+            return None;
+        }
         if cluster[asked].is_clone() && cluster.next_role_of(asked) == Role::Promoted {
             return Some(MainCause::Promoted { resource, nodes: self.promotions(asked) });
         }

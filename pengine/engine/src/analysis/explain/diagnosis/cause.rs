@@ -397,6 +397,11 @@ impl FailureNote {
         matches!(self.execution, 0 | 4)
     }
 
+    /// Whether the node could not find or run the agent.
+    pub(crate) fn lacks_agent(&self) -> bool {
+        self.execution == 7
+    }
+
     /// Whether the service runs, and only warns.
     pub(crate) fn is_degraded(&self) -> bool {
         self.has_exit_status() && matches!(self.status, 190 | 191)

@@ -5,7 +5,8 @@ use super::{Bond, Chain, Effect, Fact, NodeEvent, SettingNote, SettingPlace};
 use crate::analysis::careful::Policy;
 use crate::analysis::record::{Entry, remembers_failures};
 use crate::cib::{ConfiguredResource, Score, parse_integer, parse_interval_ms};
-use crate::model::{NodeId, ResourceId, Task};
+use crate::model::{FailedOperation, NodeId, ResourceId, Role, Task};
+use crate::read::history::entry::{HistoryEntry, exit};
 use crate::read::history::matching::base_name;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -83,9 +84,14 @@ impl ExplainContext<'_, '_> {
 
     fn below_threshold(&self, chain: &Chain) -> Option<Lever> {
         let Fact::Failure { resource, node, failure, count, forbids: None, .. } = &chain.fact else { return None };
-        let (cluster, leaf) = (&self.run.cluster, self.resource(resource).ok()?);
+        let cluster = &self.run.cluster;
+        // The name of a cloned primitive stands for its clone.
+        let leaf = cluster
+            .leaves(self.resource(resource).ok()?)
+            .into_iter()
+            .find(|&leaf| cluster[leaf].xml_id == base_name(resource))?;
         let is_restarted = chain.rules.iter().all(|rule| matches!(rule.effect, Effect::Restart | Effect::Remember));
-        let stays = !cluster[cluster.top_of(leaf)].is_clone() && cluster[leaf].assigned == cluster.node_named(node);
+        let stays = cluster.node_named(node).is_some_and(|node| self.is_recovered_in_place(leaf, node));
         let has_choice = cluster.node_order.iter().filter(|&&other| cluster[other].is_available()).count() > 1;
         (is_restarted && stays && has_choice && failure.interval_ms > 0 && *count > Score::ZERO).then(|| Lever::BelowThreshold {
             resource: resource.clone(),
@@ -93,6 +99,20 @@ impl ExplainContext<'_, '_> {
             count: *count,
             threshold: self.setting_or(leaf, "migration-threshold", "INFINITY"),
         })
+    }
+
+    /// Whether a resource that could fail over stays on the node where it has failed. Of a clone, only the primary can fail over.
+    fn is_recovered_in_place(&self, resource: ResourceId, node: NodeId) -> bool {
+        let (cluster, top) = (&self.run.cluster, self.run.cluster.top_of(resource));
+        if !cluster[top].is_clone() {
+            return cluster[resource].assigned == Some(node);
+        }
+        let is_promoted_there =
+            |&leaf: &ResourceId| cluster[leaf].assigned == Some(node) && cluster[leaf].next_role == Role::Promoted;
+        let was_primary = |failed: &FailedOperation| {
+            failed.node == node && HistoryEntry::read(self.run.cib.element(failed.entry)).target_rc() == exit::PROMOTED
+        };
+        cluster.leaves(top).iter().any(is_promoted_there) && self.failed_operations(resource).any(was_primary)
     }
 
     fn expired_failure(&self, leaf: ResourceId, to: NodeId) -> Option<Lever> {

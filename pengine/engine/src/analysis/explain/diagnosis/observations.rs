@@ -8,8 +8,10 @@ use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_st
 use crate::analysis::careful::{AvoidableLoss, Policy, is_of_pengined};
 use crate::analysis::fencing::{callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
+use crate::analysis::readiness::Unready;
 use crate::analysis::record::{AWAITED_DAEMON, Entry, nodes_with_attribute};
 use crate::analysis::redundancy::{Fitness, Redundancy};
+use crate::analysis::votes::VoteTrouble;
 use crate::analysis::wanted::ReplicaIssue;
 use crate::cib::{ConfiguredResource, ElementRef, NoQuorumPolicy};
 use crate::model::{Cluster, NodeId, Pin, PinReason, ResourceId, Role};
@@ -30,6 +32,10 @@ pub(crate) enum Observation {
     NoWatchdog,
     /// There is no quorum, although corosync could grant it. These nodes have not been there since the cluster began.
     WaitsForAll { absent: Vec<String> },
+    /// What is wrong with the votes, if they are known. Otherwise the variants before and after this one are the guesses.
+    Votes(VoteTrouble),
+    /// A node couldn't start the resource, or one that runs with it.
+    Unready(Unready),
     /// One of two nodes has lost the quorum with the other.
     NoQuorumAlone,
     /// `pengined` goes on without quorum, but refuses changes of the configuration.
@@ -89,6 +95,10 @@ impl ExplainContext<'_, '_> {
         let tops: BTreeSet<ResourceId> = concerned.into_iter().map(|at| cluster.top_of(at)).collect();
         found.extend(tops.into_iter().filter_map(|top| self.agent_state(top)));
         found.extend(self.unfit_replicas(resource));
+        let together =
+            BTreeSet::from_iter(cluster.leaves(cluster.top_of(resource)).into_iter().map(|leaf| &cluster[leaf].xml_id));
+        let unready = Unready::relevant(self.run).into_iter().filter(|unready| together.contains(&unready.resource));
+        found.extend(unready.map(Observation::Unready));
         found.extend(self.levers(resource, chains).into_iter().map(Observation::Lever));
         let down = Vec::from_iter(
             cluster.leaves(resource).into_iter().filter(|&leaf| cluster[leaf].assigned.is_none()).map(|leaf| &cluster[leaf].id),
@@ -137,6 +147,9 @@ impl ExplainContext<'_, '_> {
             found.push(Observation::LostToken { node: node.name.clone(), may_be_daemon });
         }
         found.extend(self.absence(id).into_iter().chain(self.failed_devices(id)));
+        found.extend(
+            Unready::relevant(self.run).into_iter().filter(|unready| unready.node == node.name).map(Observation::Unready),
+        );
         found.extend(self.levers_of_nodes(chains).map(Observation::Lever));
         found.extend((!node.online || node.unclean).then(|| self.only_storage_fencing(id)).flatten());
         // The waits tell of a node that has to be fenced now.
@@ -177,9 +190,15 @@ impl ExplainContext<'_, '_> {
         let mut found = Vec::from_iter(lacks_watchdog(cib, &cluster.options).then_some(Observation::NoWatchdog));
         let goes_on = matches!(cluster.options.no_quorum_policy, NoQuorumPolicy::Ignore | NoQuorumPolicy::Freeze);
         found.extend((!cluster.has_quorum && goes_on && is_of_pengined(cib)).then_some(Observation::RefusesChanges));
+        let heeds_quorum = cluster.options.no_quorum_policy != NoQuorumPolicy::Ignore;
         if has_no_coordinator(cib) {
             found.insert(0, Observation::NoCoordinator);
-        } else if !cluster.has_quorum && cluster.options.no_quorum_policy != NoQuorumPolicy::Ignore {
+        } else if let Some(trouble) = VoteTrouble::of(cib, cluster).filter(|trouble| heeds_quorum && !trouble.is_expected()) {
+            found.push(match trouble {
+                VoteTrouble::AwaitsAll(tally) => Observation::WaitsForAll { absent: tally.absent },
+                trouble => Observation::Votes(trouble),
+            });
+        } else if !cluster.has_quorum && heeds_quorum {
             let members = || cluster.node_order.iter().filter(|&&node| !cluster[node].is_remote_kind());
             let (all, online) = (members().count(), members().filter(|&&node| cluster[node].online).count());
             let absent: Vec<String> = never_joined(cib, cluster).into_iter().map(|node| self.node_name(node)).collect();
@@ -206,6 +225,7 @@ impl ExplainContext<'_, '_> {
             agent: leaf.meta("type")?,
             operation: &failure.operation,
             exit_status: failure.has_exit_status().then_some(failure.status),
+            is_missing: failure.lacks_agent(),
             reason: failure.reason.as_deref().unwrap_or_default(),
         };
         Some(Observation::KnownFailure { resource: leaf.xml_id.clone(), reading: failed.reading()? })

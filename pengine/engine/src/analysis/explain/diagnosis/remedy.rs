@@ -64,8 +64,9 @@ impl ExplainContext<'_, '_> {
         let is_unmanaged = leaves.iter().any(|&leaf| !cluster[leaf].managed && !cluster[leaf].removed);
         // If an unmanaged resource runs, its user may have told it to stop. Then no remedy may take that back.
         let should_run = if is_unmanaged { !cluster.is_active(asked) } else { leaves.iter().any(falls_short) };
+        let stays_unpromoted = self.lacks_promotion(asked) || leaves.iter().any(|&leaf| self.cannot_promote(leaf));
         let wishes = [
-            (Wish::Promoted, !is_unmanaged && self.lacks_promotion(asked)),
+            (Wish::Promoted, !is_unmanaged && stays_unpromoted),
             (Wish::Running, should_run && !self.lacks_promotion(asked) && !chains.iter().all(Chain::is_remark)),
             (Wish::Managed, is_unmanaged),
         ];

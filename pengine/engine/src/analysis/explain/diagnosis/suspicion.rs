@@ -4,6 +4,7 @@ use super::super::context::ExplainContext;
 use super::FailureNote;
 use crate::agent::Reading;
 use crate::model::{FailedOperation, NodeId, ResourceId};
+use crate::read::history::entry::exit;
 
 /// The exit statuses for "invalid parameter" and "not configured".
 const BAD_PARAMETERS: [i64; 2] = [2, 6];
@@ -42,6 +43,9 @@ pub(crate) enum Suspicion<'s> {
         works_on: &'s [String],
     },
     BadParameters,
+    /// The agent doesn't know the action.
+    Unimplemented,
+    NoPermission,
     FailedStop,
 }
 
@@ -58,6 +62,8 @@ impl FailureNote {
             _ if has_timed_out => Suspicion::SlowOrStuck,
             _ if is_rejected && !works_on.is_empty() => Suspicion::NodeDiffers { works_on },
             _ if is_rejected => Suspicion::BadParameters,
+            _ if self.has_exit_status() && self.status == exit::UNIMPLEMENTED => Suspicion::Unimplemented,
+            _ if self.has_exit_status() && self.status == exit::NO_PRIVILEGE => Suspicion::NoPermission,
             _ if self.operation == "stop" => Suspicion::FailedStop,
             _ => return None,
         })

@@ -6,7 +6,7 @@
 use super::super::log::{Ending, LogEntry, LogEvent, LoggedFencing, Passage};
 use super::super::moment::{Moment, PlannedChange};
 use super::super::outcome::Outcome;
-use super::super::timeline::{Reader, Timeline};
+use super::super::timeline::{Place, Reader, Timeline};
 use super::super::trial::Document;
 use super::Repetition;
 use super::symptoms::{LogLine, Symptom};
@@ -34,6 +34,9 @@ pub struct PastFencing {
     pub(super) input: Option<String>,
     /// Why that did.
     pub chains: Vec<Chain>,
+    /// The earlier failures that have led to a stop which then failed.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub(super) reasons_for_stop: Vec<Chain>,
     /// What the action log has instead, if that input is missing.
     pub(super) trigger: Option<LogEntry>,
     /// The reason in the scheduler's log, if that input is missing.
@@ -86,7 +89,8 @@ impl Timeline {
         let mut successes = (0..attempts.len()).rev().filter(|&at| attempts[at].record.result == Ending::Done).filter_map(tell);
         let success = successes.next().map(|last| {
             let alike = successes.take(MOST_COMPARED).take_while(|other| other.has_cause_of(&last)).map(|other| other.time);
-            PastFencing { repetition: Repetition::of(std::iter::once(last.time).chain(alike)), ..last }
+            let repetition = Repetition::of(std::iter::once(last.time).chain(alike));
+            PastFencing { repetition, reasons_for_stop: self.reasons_for_stop(&last, read).unwrap_or_default(), ..last }
         });
         let is_open = attempts.last().is_some_and(|last| last.record.result != Ending::Done);
         success.into_iter().chain(is_open.then(|| tell(attempts.len() - 1)).flatten()).collect()
@@ -203,7 +207,12 @@ impl Timeline {
         });
         // The CIB of `pengined` doesn't tell a lost daemon from a lost node, but the input before has waited for that daemon.
         let before = demand.and_then(|demand| self.earlier(demand.at).next());
-        if before.is_some_and(|(_, place)| place.moment.marks.crashed_daemons.iter().any(|crashed| crashed == node)) {
+        let awaits_daemon = |moment: &Moment| {
+            // The input with the probes after its return has the same mark.
+            moment.marks.crashed_daemons.iter().any(|crashed| crashed == node)
+                && moment.node(node).is_none_or(|node| !node.online)
+        };
+        if before.is_some_and(|(_, place)| awaits_daemon(&place.moment)) {
             for chain in &mut causes {
                 if let Fact::Node { event: event @ NodeEvent::Lost, .. } = &mut chain.fact {
                     *event = NodeEvent::ManagerGone;
@@ -221,6 +230,7 @@ impl Timeline {
             attempt: record.clone(),
             input: demand.and_then(|demand| self.places.get(demand.at)).map(|place| place.name.clone()),
             chains: causes,
+            reasons_for_stop: Vec::new(),
             trigger: trigger.cloned(),
             failed_attempts: failed.map(|attempt| attempt.record.clone()).collect(),
             repetition: None,
@@ -230,6 +240,23 @@ impl Timeline {
             lines: Vec::new(),
             symptom: None,
         })
+    }
+
+    /// The failures for which the input before a fencing has planned the stop that failed. The failed stop has replaced their records.
+    fn reasons_for_stop(&self, fencing: &PastFencing, read: Reader<'_>) -> Option<Vec<Chain>> {
+        let resource = fencing.chains.iter().find_map(|chain| match &chain.fact {
+            Fact::Failure { resource, failure, .. } if failure.operation == "stop" => Some(resource),
+            _ => None,
+        })?;
+        let demand = self.places.iter().position(|place| Some(&place.name) == fencing.input.as_ref())?;
+        let (at, Place { moment, .. }) = self.earlier(demand).next()?;
+        let cib = Document::at(at, read).for_planning(moment)?;
+        let mut found = chains(&cib, &moment.settings, &[Subject::Resource(resource)]).ok()?.pop()?;
+        found.retain(|chain| {
+            matches!(&chain.fact, Fact::Failure { resource: failed, node, failure, is_over: false, .. }
+                if failed == resource && *node == fencing.node && failure.operation != "stop")
+        });
+        Some(found)
     }
 
     /// A coordinator that is fenced itself may not have saved its last input, but the other nodes have logged the events.

@@ -2,12 +2,14 @@
 
 mod change;
 mod fencing;
+mod log_events;
 mod symptoms;
 mod text;
 
 pub use change::PastChange;
 pub(super) use change::loop_at_end;
 pub use fencing::{Departure, PastFencing};
+pub use log_events::{DownLink, Reset};
 pub use symptoms::LogLine;
 
 /// What happens so often for the same reason, with at most so many seconds between, is a loop.

@@ -32,10 +32,14 @@ pub(super) enum Symptom {
     Paused,
     SbdLostDisks,
     CorosyncExited,
+    /// Its corosync waited for the quorum device, and sbd meanwhile for corosync.
+    SbdAwaitedDevice,
     KernelCrashed,
     /// It was still running, and has lost the others, too.
     CutOff,
     KernelHung,
+    /// Sbd has heard nothing from corosync or the cluster manager.
+    SbdStarved,
     LinkDown,
 }
 
@@ -49,6 +53,8 @@ enum Topic {
     Operation,
     /// Only if it is from or about the node. What the node itself has wanted shows a fence race.
     Request,
+    /// Never: it only marks a point in the life of the node or of a link.
+    Marker,
 }
 
 /// A line of a kind has one text of each list, in lower case.
@@ -58,8 +64,25 @@ const ANY: &[&str] = &[""];
 /// How the schedulers of Pacemaker and `pengined` announce a fencing, between the node and the reason.
 const ANNOUNCEMENTS: &[&str] = &[" will be fenced", " has to be fenced"];
 
+const BOOT: &str = "kernel: Linux version ";
+/// One of these is in the log before each boot that follows an orderly shutdown.
+pub(super) const SHUTDOWN: &[&str] = &[
+    "system is rebooting",
+    "system is powering down",
+    "journal stopped",
+    "exiting on signal 15",
+    "systemd-shutdown",
+    "target shutdown",
+];
+const AWAITS_DEVICE: &str = "waiting for quorum device";
+
 /// The most telling kinds come first.
 const KINDS: &[Kind] = &[
+    (&["kernel: linux version "], ANY, Topic::Marker, None),
+    (ANY, SHUTDOWN, Topic::Marker, None),
+    (&["knet"], &[" is down", " is up"], Topic::Marker, None),
+    // The limit of one container says nothing about the node.
+    (&["kernel"], &["memory cgroup out of memory", "constraint_memcg"], Topic::Always, None),
     (ANY, &["process was not scheduled", "process pause detected"], Topic::Always, Some(Symptom::Paused)),
     (&["kernel"], &["out of memory", "oom-kill"], Topic::Always, Some(Symptom::OutOfMemory)),
     (
@@ -75,7 +98,7 @@ const KINDS: &[Kind] = &[
         Some(Symptom::CorosyncExited),
     ),
     (&["kernel"], &["kernel panic"], Topic::Always, Some(Symptom::KernelCrashed)),
-    (&["kernel"], &["lockup", "blocked for more than"], Topic::Always, Some(Symptom::KernelHung)),
+    (&["kernel"], &["soft lockup -", "lockup on cpu", "blocked for more than"], Topic::Always, Some(Symptom::KernelHung)),
     (ANY, ANNOUNCEMENTS, Topic::Request, None),
     (
         &["_stop_0", "stop operation", "op stop", "stop of"],
@@ -85,6 +108,13 @@ const KINDS: &[Kind] = &[
     ),
     (&[")["], &["error:"], Topic::Operation, None),
     (&[" fence_", "/fence_"], &["stderr", "error", "failed", "unable", "timed out"], Topic::Always, None),
+    (
+        &["sbd"],
+        &["no liveness", "servant cluster is outdated", "servant pcmk is outdated"],
+        Topic::Always,
+        Some(Symptom::SbdStarved),
+    ),
+    (&["voteq"], &[AWAITS_DEVICE], Topic::Membership, None),
     (&["sbd"], &["warn", "error", "emerg", "crit", "received command", "rebooting", "messaging delay"], Topic::Always, None),
     (ANY, &["allegedly just fenced", "had fatal failure"], Topic::Always, None),
     (&["fence"], &["wants to fence", "fence request", "giving up"], Topic::Request, None),
@@ -108,6 +138,12 @@ impl LogLine {
         kind_of(text).is_some()
     }
 
+    /// Whether a line with this text is the first one of a boot.
+    #[must_use]
+    pub fn is_boot(text: &str) -> bool {
+        text.contains(BOOT)
+    }
+
     /// The node and the reason, if a scheduler announces a fencing in it.
     #[must_use]
     pub fn announcement(&self) -> Option<(&str, &str)> {
@@ -123,6 +159,20 @@ impl LogLine {
 fn kind_of(text: &str) -> Option<usize> {
     let text = format!(" {}", text.to_lowercase());
     KINDS.iter().position(|(one, other, ..)| [one, other].iter().all(|list| list.iter().any(|part| text.contains(part))))
+}
+
+/// What the last lines of a node show of why it was reset, and those lines. The newest must come first.
+pub(super) fn before_reset<'l>(lines: &[&'l LogLine]) -> (Option<Symptom>, Vec<&'l LogLine>) {
+    let kinds = lines.iter().filter_map(|&line| Some((KINDS[kind_of(&line.text)?], line)));
+    let telling = Vec::from_iter(kinds.filter(|(kind, _)| matches!(kind.2, Topic::Always | Topic::Membership)).take(MOST));
+    let awaited_device = telling.iter().any(|(_, line)| line.text.contains(AWAITS_DEVICE));
+    let symptoms = telling.iter().filter_map(|(kind, _)| match kind.3? {
+        Symptom::SbdStarved if awaited_device => Some(Symptom::SbdAwaitedDevice),
+        // These alone reset no node.
+        Symptom::CutOff | Symptom::LinkDown => None,
+        symptom => Some(symptom),
+    });
+    (symptoms.min(), telling.iter().rev().map(|&(_, line)| line).collect())
 }
 
 /// Some distinct lines of each kind, the newest first, by whether they are from other nodes. These all say much the same.
@@ -154,7 +204,7 @@ impl PastFencing {
                 Topic::Always | Topic::Membership => line.node != self.node,
                 Topic::Operation if !Chain::failures(&self.chains).is_empty() => continue,
                 Topic::Operation | Topic::Request if line.is_from_or_about(&self.node) => false,
-                Topic::Operation | Topic::Request => continue,
+                Topic::Operation | Topic::Request | Topic::Marker => continue,
             };
             let alike = sorted.entry((kind, is_of_other)).or_default();
             if alike.len() < MOST_ALIKE && alike.iter().all(|known| shape(known) != shape(line)) {
@@ -175,6 +225,7 @@ impl PastFencing {
                     lines.iter().any(|line| line.time >= noticed.saturating_sub(REGROUPING))
                 }
                 Symptom::FailedStop => !self.was_lost(),
+                Symptom::SbdLostDisks => lines.first().is_some_and(|newest| !newest.text.contains("is healthy")),
                 _ => true,
             })
         });

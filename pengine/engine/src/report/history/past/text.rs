@@ -2,7 +2,7 @@
 
 use super::super::log::{Ending, LoggedFencing};
 use super::symptoms::Symptom;
-use super::{Departure, PastChange, PastFencing, Repetition};
+use super::{Departure, DownLink, LogLine, PastChange, PastFencing, Repetition, Reset};
 use crate::agent::error_reading;
 use crate::analysis::explain::{Effect, Fact, NodeEvent, Observation, Tool};
 use crate::report::document::{PlannedAction, Verb};
@@ -65,6 +65,49 @@ impl Departure {
     }
 }
 
+impl Reset {
+    /// When, what the node's log shows, and what prevents the next one.
+    #[must_use]
+    pub fn passages(&self, node: &str, clock: Clock<'_>) -> Vec<Passage> {
+        let headline = format!(
+            "{node} was reset between {} and {}: it booted without a shutdown, and no fencing of it is recorded.",
+            clock(self.after),
+            clock(self.booted)
+        );
+        let (finding, remedy) = self.symptom.map_or_else(
+            || {
+                let finding = "Its log doesn't show why. That points to a loss of power, a crash of the kernel, or a watchdog.";
+                (finding.to_owned(), "read the log of the machine's management controller or hypervisor, and set up kdump")
+            },
+            |symptom| symptom_text(symptom, node),
+        );
+        let mut passages = vec![Passage::new(PassageKind::Sentence, headline)];
+        passages.extend(lines_passage(&self.lines, clock));
+        passages.push(sequel(finding));
+        passages.extend(Passage::list("To prevent that", [remedy.to_owned()]));
+        passages
+    }
+}
+
+impl DownLink {
+    /// Since when it is down, and what that means.
+    #[must_use]
+    pub fn passage(&self, node: &str, clock: Clock<'_>) -> Passage {
+        let Self { since, link, peer } = *self;
+        let text = format!(
+            "Corosync's link {link} from {node} to the node with id {peer} went down at {}, and the log doesn't show it up again. If the \
+             other links fail too, the nodes lose each other. 'corosync-cfgtool -s' shows the links.",
+            clock(since)
+        );
+        Passage::new(PassageKind::Sentence, text)
+    }
+}
+
+fn lines_passage(lines: &[LogLine], clock: Clock<'_>) -> Option<Passage> {
+    let lines = lines.iter().map(|line| format!("{} {}: {}", clock(line.time), line.node, line.text));
+    Passage::list("The logs have these lines from that time", lines)
+}
+
 impl PastFencing {
     /// When, by whom, why, and what prevents the next one. The arguments are as for [`PastChange::passages`].
     #[must_use]
@@ -79,9 +122,18 @@ impl PastFencing {
             passages.push(sequel(format!("{count} had failed before{}.", error_text(last))));
         }
         passages.extend(self.reasons(clock, told));
+        if !self.reasons_for_stop.is_empty() {
+            passages.push(sequel(
+                "The cluster had to call that stop, because after a failure the resource may be running:".to_owned(),
+            ));
+            passages.extend(
+                chain_passages(&self.reasons_for_stop)
+                    .into_iter()
+                    .map(|passage| Passage { items: Vec::new(), ..sequel(passage.text) }),
+            );
+        }
         passages.extend(evidence);
-        let lines = self.lines.iter().map(|line| format!("{} {}: {}", clock(line.time), line.node, line.text));
-        passages.extend(Passage::list("The logs have these lines from that time", lines));
+        passages.extend(lines_passage(&self.lines, clock));
         let (finding, remedy) = self.symptom.map(|symptom| symptom_text(symptom, &self.node)).unzip();
         passages.extend(finding.map(sequel));
         let mut prevention = Vec::from_iter(remedy.map(str::to_owned).into_iter().chain(self.advice(tool)));
@@ -176,6 +228,16 @@ impl PastFencing {
                 _ => {}
             }
         }
+        for chain in &self.reasons_for_stop {
+            if let Fact::Failure { resource, node, failure, .. } = &chain.fact
+                && failure.is_probe()
+            {
+                advice.push(format!(
+                    "make the probe of {resource} answer 'not running' (exit status 7) on {node} while the service isn't active there. \
+                     The cluster probes after each boot, so otherwise this happens again"
+                ));
+            }
+        }
         if self.was_lost() && self.symptom.is_none() {
             advice.extend(Observation::LostToken { node: self.node.clone(), may_be_daemon: tool == Tool::Pengine }.advice(tool));
         }
@@ -221,6 +283,19 @@ fn symptom_text(symptom: Symptom, node: &str) -> (String, &'static str) {
             format!("sbd on {node} could not read its disks. If that lasts, it lets the watchdog reset the node."),
             "repair the paths to sbd's disks, and make its watchdog timeout longer than a path failover. With SBD_PACEMAKER=yes, a \
              node that has quorum survives the loss of the disks",
+        ),
+        Symptom::SbdAwaitedDevice => (
+            format!(
+                "The watchdog has reset {node}: sbd got no answer from corosync, which waits for the quorum device after a node is lost, \
+                 by default for up to 30 s."
+            ),
+            "make SBD_WATCHDOG_TIMEOUT longer than the sync_timeout of the quorum device, and stonith-watchdog-timeout twice as long",
+        ),
+        Symptom::SbdStarved => (
+            format!(
+                "sbd on {node} got no answer from corosync or from the cluster manager. If that lasts, it lets the watchdog reset the node."
+            ),
+            "find out why they didn't answer, such as a pause or an overload of the machine, and raise SBD_WATCHDOG_TIMEOUT above that time",
         ),
         Symptom::CorosyncExited => (
             format!("Corosync had exited on {node}."),

@@ -87,6 +87,12 @@ impl ExplainContext<'_, '_> {
             let resource = cluster[if is_whole { top } else { leaf }].xml_id.clone();
             leads.fact(Fact::NoRecord { resource, nodes: nodes.into_iter().map(|node| self.node_name(node)).collect() });
         }
+        // A probe can't run on a node that is pending, and the start waits for all probes.
+        let probes =
+            self.run.plan.with_key(leaf, ActionKey::once(Task::Monitor)).iter().filter(|&&probe| !self.run[probe].runnable);
+        for pending in probes.filter_map(|&probe| self.run[probe].node).filter(|&other| cluster[other].pending) {
+            leads.ask(Question::Node(pending));
+        }
         // It may run on a node that has to be fenced, whatever the history says.
         let unclean = cluster.node_order.iter().filter(|&&node| cluster[node].unclean && cluster[leaf].needs_fencing());
         unclean.for_each(|&node| leads.ask(Question::Node(node)));

@@ -26,6 +26,9 @@ impl ExplainContext<'_, '_> {
         match (resource.role == Role::Promoted, resource.next_role == Role::Promoted, resource.assigned) {
             (true, false, Some(node)) => leads.ask(Question::Primary(clone, node)),
             (false, true, _) => {
+                if self.cannot_promote(leaf) {
+                    self.absent_partners(leaf, leads);
+                }
                 let leaves = cluster.leaves(clone);
                 let loses =
                     |&other: &ResourceId| cluster[other].role == Role::Promoted && cluster[other].next_role != Role::Promoted;
@@ -44,6 +47,19 @@ impl ExplainContext<'_, '_> {
                 former.into_iter().for_each(|other| leads.follow(Question::Change(other), Tie::Family));
             }
             _ => {}
+        }
+    }
+
+    /// A promotion can't run while a resource that the primary has to be with runs nowhere.
+    fn absent_partners(&self, leaf: ResourceId, leads: &mut Leads) {
+        let cluster = &self.run.cluster;
+        for via in cluster.ancestry(leaf).flat_map(|part| &cluster[part].this_with).copied() {
+            if cluster[via].dependent_role == Some(Role::Promoted) && cluster[via].score == Score::INFINITY {
+                let mut partners = cluster.leaves(cluster[via].primary).into_iter();
+                if let Some(absent) = partners.find(|&other| cluster[other].assigned.is_none()) {
+                    leads.follow(Question::Change(absent), Tie::Colocation(via));
+                }
+            }
         }
     }
 
