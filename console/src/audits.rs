@@ -8,6 +8,7 @@ use std::thread::available_parallelism;
 use pengine::audit::{Audit, Scenario, ScenarioReport, Verdict};
 use pengine::cib::ElementRef;
 use pengine::{Cib, Settings};
+use pengine_control::Version;
 
 use crate::clock::now;
 use crate::readiness::Questions;
@@ -28,6 +29,8 @@ pub(crate) struct Audits {
 pub(crate) struct Job {
     /// When it began, in seconds since the epoch.
     pub(crate) begun: i64,
+    /// The version of the CIB that it tries.
+    pub(crate) version: Version,
     done: AtomicUsize,
     all: AtomicUsize,
     results: OnceLock<Results>,
@@ -43,12 +46,12 @@ pub(crate) struct Results {
 
 impl Audits {
     /// Begins an audit of a CIB, unless one of this user still runs.
-    pub(crate) fn start(&self, user: &User, document: String) {
+    pub(crate) fn start(&self, user: &User, document: String, version: Version) {
         let mut jobs = self.by_user.lock().unwrap_or_else(PoisonError::into_inner);
         if jobs.get(user).is_some_and(|job| job.results().is_none()) {
             return;
         }
-        let job = Arc::new(Job { begun: now(), ..Job::default() });
+        let job = Arc::new(Job { begun: now(), version, ..Job::default() });
         jobs.insert(user.clone(), job.clone());
         let running = self.running.clone();
         tokio::task::spawn_blocking(move || {

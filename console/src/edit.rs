@@ -19,7 +19,7 @@ use crate::change::{changed_lines, collect};
 use crate::cluster::in_background;
 use crate::document::{copy_to_change, editable, remove_empty_lists, replacement, working_copy};
 use crate::fields::Fields;
-use crate::findings::{self, new_findings};
+use crate::findings::{self, Lines, new_findings};
 use crate::layout::{page, token_field};
 use crate::links::EDIT;
 use crate::problem::Problem;
@@ -123,7 +123,7 @@ async fn check_text(State(app): State<Shared>, Posted(session, fields): Posted<F
                 html! {
                     (language_errors(&warnings))
                     @for note in records.notes() { p.verdict.notable { "Note: " (note) "." } }
-                    (findings::list(&found, &agents::remarks(&document, &cib.to_xml())))
+                    (findings::list(&found, &agents::remarks(&document, &cib.to_xml()), &Lines::of(fields.get("text"))))
                 }
             }
         })

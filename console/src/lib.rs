@@ -39,6 +39,7 @@ mod readiness;
 mod server;
 mod service;
 mod session;
+mod staleness;
 mod trial;
 mod wish;
 

@@ -148,6 +148,7 @@ fn routes(app: Shared) -> Router {
     Router::new()
         .merge(overview::routes())
         .merge(crate::load::routes())
+        .merge(crate::staleness::routes())
         .merge(change::routes())
         .merge(service::routes())
         .merge(node::routes())

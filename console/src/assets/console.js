@@ -211,6 +211,19 @@ function reloadLater() {
   if (waiting) setTimeout(() => location.reload(), Number(waiting.dataset.reload));
 }
 
+// A page that doesn't follow the cluster says when it has become old.
+function watchVersion() {
+  const notice = byId("stale");
+  if (!notice) return;
+  setTimeout(async () => {
+    if (!document.hidden) {
+      const version = await fetch(notice.dataset.source).then((answer) => answer.text()).catch(() => null);
+      notice.hidden = version === notice.dataset.version;
+    }
+    watchVersion();
+  }, 2000);
+}
+
 // A menu closes after a click elsewhere, and with the escape key.
 function closeMenus() {
   const close = (kept) => {
@@ -241,6 +254,7 @@ startFilter();
 startEditor();
 forgetTextWithLogOut();
 reloadLater();
+watchVersion();
 retryLater();
 followCluster();
 guardForms();

@@ -19,6 +19,10 @@ const MOST_ELEMENTS: usize = 70;
 
 /// The commands for a change. If no short one does it, this is the command that opens an editor.
 pub(super) fn of(draft: &Draft) -> Vec<String> {
+    if let Some(plan) = &draft.rebalance {
+        let moves = (plan.moves.len() + plan.switchovers.len()).to_string();
+        return vec![pengine_command(&["resource", "rebalance", "--max-moves", &moves])];
+    }
     let commands = match (&draft.change, &draft.edited) {
         (Change::Cib(CibChange::Replace { xml, .. }), Some(edited)) => EditableCib::parse(&edited.before)
             .ok()

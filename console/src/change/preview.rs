@@ -20,7 +20,7 @@ use crate::clock::now;
 use crate::cluster::in_background;
 use crate::diagnosis;
 use crate::document::outcome;
-use crate::findings::{self, new_findings};
+use crate::findings::{self, Lines, new_findings};
 use crate::plan::{self, Plan, PlannedFor};
 use crate::problem::Problem;
 use crate::session::{Draft, Session, User};
@@ -116,6 +116,15 @@ pub(super) async fn has_outdated_rebalance(app: &App, user: &User, drafts: &[Dra
     Ok(false)
 }
 
+/// A warning for each rebalance after which the cluster would no longer survive the loss of a node.
+fn lost_reserves(drafts: &[Draft], before: &str) -> Result<Vec<String>, Problem> {
+    let mut warnings = Vec::new();
+    for rebalance in drafts.iter().filter_map(|draft| draft.rebalance.as_ref()) {
+        warnings.extend(rebalance.warning(&plan::parse(before)?, &Settings { now: now(), ..Settings::default() }));
+    }
+    Ok(warnings)
+}
+
 /// The CIB after the changes, and what the cluster would do then. Fails if the cluster would refuse them.
 pub(super) async fn forecast(app: &App, user: &User, drafts: &[Draft]) -> Result<(String, Option<Forecast>), Problem> {
     app.cluster.forecast(user, batches(drafts).into_iter().map(|(change, _)| change).collect()).await
@@ -153,11 +162,12 @@ pub(super) async fn preview(
         findings.retain(|finding| finding.code != Code::LeftoverConstraint || !moves);
         let unmoved = changes.iter().find_map(wanted_place).filter(|(resource, _)| !primitives_of(&cib, resource).iter().any(|part| plan.changes(part)));
         let obstacle = unmoved.and_then(|(resource, node)| obstacle(&session, &cib, &resource, node.as_deref()));
-        let (findings, difference) = (findings::list(&findings, &remarks), configuration::difference_element(&before, &after));
+        let (findings, difference) = (findings::list(&findings, &remarks, &Lines::default()), configuration::difference_element(&before, &after));
         let labels: Vec<&String> = drafts.iter().map(|draft| &draft.label).collect();
         let fingerprint = BuildHasherDefault::<DefaultHasher>::new().hash_one((plan.fingerprint(), labels, &findings.0, &difference.0));
         let markup = html! {
             (findings)
+            @for reserve in lost_reserves(&drafts, &before)? { p.verdict.bad { (reserve) } }
             (staying(&session, &changes, &plan, &cib))
             (plan::element(&plan))
             @if obstacle.is_some() {

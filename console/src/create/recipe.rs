@@ -1,6 +1,7 @@
 //! Recipes for common services: what to ask for, and the text that comes of it.
 
 use std::net::IpAddr;
+use std::path::{Component, Path};
 
 use pengine::agent::SecretNames;
 use pengine::crm_language::quote_word;
@@ -156,6 +157,10 @@ pub(super) const RECIPES: [Recipe; 7] = [
     },
 ];
 
+fn is_below(path: &str, directory: &str) -> bool {
+    Path::new(path).starts_with(directory) && Path::new(path).components().all(|part| part != Component::ParentDir)
+}
+
 impl Recipe {
     /// The fields of the form.
     pub(super) fn fields(&self, nodes: &[String]) -> Vec<Field> {
@@ -191,6 +196,10 @@ impl Recipe {
             ("directory", text) if !text.starts_with('/') || text.trim_matches('/').is_empty() => {
                 Some(format!("'{text}' is not a mount point. Write its whole path, such as /srv/web."))
             }
+            ("pgdata", text) if !is_below(text, filled.get("directory")) => Some(format!(
+                "'{text}' is not in {}, so DRBD would not copy the data to the other node.",
+                filled.get("directory")
+            )),
             ("device", text) if self.name == "mount" && !text.contains(":/") => {
                 Some(format!("'{text}' is not a directory on a server. Write one such as 192.0.2.4:/web/htdocs."))
             }

@@ -6,7 +6,7 @@ use axum::Router;
 use axum::extract::{Path, State};
 use axum::routing::get;
 use maud::{Markup, html};
-use pengine_control::{Failure, ProblemKind};
+use pengine_control::{Failure, NodeStatus, ProblemKind};
 
 use crate::access::Visitor;
 use crate::app::Shared;
@@ -18,6 +18,7 @@ use crate::overview::{Board, Column, Condition};
 use crate::plan::parse;
 use crate::problem::Problem;
 use crate::session::{Rights, Session};
+use crate::staleness;
 use crate::wish::{Action, Wish, styled_button};
 
 pub(crate) fn routes() -> Router<Shared> {
@@ -32,19 +33,22 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(name): 
     let node = &board.nodes[column];
     let ((document, _), subject) = (app.cluster.document(&session.user).await?, name.clone());
     let settings = in_background(move || parse(&document).map(|cib| settings::panels(&cib, &subject))).await??;
-    // The board tells only that an offline node is offline.
-    let is_resting = view.status.nodes.iter().any(|found| found.name == name && found.standby);
+    // The board has one condition for a node, but standby and maintenance can be added to any other.
+    let status = &view.status.nodes[column];
+    let has_both = node.condition == Condition::Standby && status.maintenance;
     let failures: Vec<&Failure> = view.status.failures.iter().rev().filter(|failure| failure.node == name).collect();
     let content = html! {
-        div.heading { h1 { (name) } (node.condition.badge()) (actions(&session, node, is_resting)) }
+        (staleness::notice(&view))
+        div.heading { h1 { (name) } (node.condition.badge()) @if has_both { (Condition::Maintenance.badge()) } (actions(&session, status)) }
         p.lead {
-            "The node is " (node.condition.as_str()) "."
+            "The node is " (node.condition.as_str()) @if has_both { " and in maintenance, so its resources stay as they are" } "."
             @if node.condition == Condition::Unclean {
                 " Its resources may or may not be running. No other node takes them over until it is fenced."
             }
             @if node.is_coordinator { " It is the coordinator, so it decides for the cluster." }
             @if node.condition == Condition::Offline {
-                @if is_resting { " It will be in standby when it comes back." }
+                @if status.standby { " It will be in standby when it comes back." }
+                @if status.maintenance { " It will be in maintenance when it comes back." }
                 " Power it on if it is off. It comes back as soon as its daemon runs: " code { "systemctl start pengined" }
             }
         }
@@ -60,15 +64,13 @@ async fn show(Visitor(session): Visitor, State(app): State<Shared>, Path(name): 
 }
 
 /// The first action is the main one.
-fn actions(session: &Session, node: &Column, is_resting: bool) -> Markup {
-    let actions: &[(Action, &str)] = match node.condition {
-        Condition::Online => &[(Action::Standby, "Standby"), (Action::Maintenance, "Maintenance")],
-        Condition::Standby => &[(Action::Online, "End standby"), (Action::Maintenance, "Maintenance")],
-        Condition::Maintenance => &[(Action::EndMaintenance, "End maintenance"), (Action::Standby, "Standby")],
-        Condition::Offline if is_resting => &[(Action::Online, "End standby")],
-        Condition::Offline => &[(Action::Standby, "Standby")],
-        Condition::Unclean => &[],
-    };
+fn actions(session: &Session, node: &NodeStatus) -> Markup {
+    let mut actions = Vec::new();
+    if !node.unclean {
+        actions.extend(node.maintenance.then_some((Action::EndMaintenance, "End maintenance")));
+        actions.push(if node.standby { (Action::Online, "End standby") } else { (Action::Standby, "Standby") });
+        actions.extend((node.online && !node.maintenance).then_some((Action::Maintenance, "Maintenance")));
+    }
     html! {
         div.actions {
             @for (index, (action, text)) in actions.iter().enumerate() {

@@ -9,7 +9,7 @@ use pengine::wanted::{Shortfall, Wanted};
 use pengine_controller::verdict::{Aftermath, Issue, IssueKind};
 
 use super::{Board, Condition};
-use crate::cluster::{Outage, View};
+use crate::cluster::View;
 use crate::icons::icon;
 use crate::links::{node_path, service_id};
 
@@ -88,11 +88,8 @@ pub(super) fn element(view: &View, board: &Board, entries: &[Vec<&Issue>]) -> Ma
         Some(danger) => (danger, problems.iter().find_map(|issue| alarm(issue)).unwrap_or_else(|| count(entries.len()))),
     };
     let online = board.nodes.iter().filter(|node| !is_missing(node.condition)).count();
-    let running = board
-        .services
-        .iter()
-        .filter(|row| !row.places.is_empty() && !row.has_failed && down.get(&row.id) != Some(&Outage::Possible))
-        .count();
+    let running =
+        board.services.iter().filter(|row| !row.places.is_empty() && !row.has_failed && !down.contains_key(&row.id)).count();
     html! {
         div.banner.(danger.class()) {
             (danger.icon())

@@ -58,7 +58,7 @@ fn verdict(session: &Session, view: &View, board: &Board) -> Markup {
         @if !first.is_empty() { (list(first)) }
         @if !others.is_empty() { details { summary { (others.len()) " more" } (list(others)) } }
         @if is_new { (first_steps::element(session, view, board)) }
-        @if !notes.is_empty() { ul.notes { @for note in &notes { li { (icon("info")) (description(note)) } } } }
+        @if !notes.is_empty() { ul.notes { @for note in &notes { li { (icon("info")) (description(note)) @if let Some(wish) = wish_for(note) { (suggestion(session, &wish)) } } } } }
     }
 }
 
@@ -94,7 +94,7 @@ fn entry(session: &Session, problems: &[&Issue]) -> Markup {
         }
         @if is_of_service { a href=(service_path(subject)) { "Why?" } " " }
         @if is_of_node { a href=(node_path(subject)) { "Show the node" } " " }
-        @match remedy.and_then(|remedy| Wish::of_measure(&remedy.measure()?)) {
+        @match wish_for(problems[0]) {
             Some(wish) => (suggestion(session, &wish)),
             None if kind == ProblemKind::NoFenceDevice && remedy.is_some() => a href="/create/recipe/fencing" { "Create fence devices" },
             // The page of the service explains it without a command.
@@ -102,6 +102,11 @@ fn entry(session: &Session, problems: &[&Issue]) -> Markup {
             None => @if let Some(remedy) = remedy { code { (remedy) } },
         }
     }
+}
+
+/// The button that carries out the remedy of an issue.
+fn wish_for(issue: &Issue) -> Option<Wish> {
+    Wish::of_measure(&issue.remedy.as_ref()?.measure()?)
 }
 
 /// The other resources that have the same problem.

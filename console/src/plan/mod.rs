@@ -153,6 +153,14 @@ impl Plan {
         Ok(self)
     }
 
+    /// The same plan, in which these nodes have lost their power. A remote node is only a broken connection for the scheduler.
+    pub(crate) fn without_nodes(mut self, nodes: Vec<String>) -> Self {
+        self.gone.extend(nodes);
+        self.gone.sort_unstable();
+        self.gone.dedup();
+        self
+    }
+
     /// The same plan, in which the user is the reason for what happens to these primitives.
     pub(crate) fn on_request_for(self, requested: BTreeSet<String>) -> Self {
         Self { requested, ..self }

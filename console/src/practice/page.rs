@@ -152,7 +152,7 @@ async fn content(app: &App, session: &Session, notice: Option<String>) -> Result
                             button name="deed" value="crash" { "Crash it once" }
                             button name="deed" value="break" { "Break it on this node" }
                         }
-                        p.soft { "After a crash, the resource can start again. A broken one can't start on this node until you fix it." }
+                        p.soft { "The cluster learns of a failure only if the resource has a monitor. After a crash, the resource can start again. A broken one can't start on this node until you fix it." }
                     }
                 }
             }

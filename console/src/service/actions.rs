@@ -18,19 +18,21 @@ pub(super) struct Subject<'s> {
     pub(super) parts: Vec<&'s Service>,
     /// The resource, or the group or clone around it, for which a move or a ban has left a constraint.
     pub(super) moved: Option<&'s str>,
+    /// One of its primitives has a failure that nobody has cleaned up.
+    pub(super) has_failures: bool,
 }
 
 pub(super) fn element(session: &Session, subject: &Subject<'_>, board: &Board) -> Markup {
     if session.user.rights == Rights::Look {
         return html! {};
     }
-    let Subject { id, explanation: Explanation { active_on, managed, blocked, .. }, parts, moved } = subject;
+    let Subject { id, explanation: Explanation { active_on, managed, blocked, .. }, parts, moved, has_failures } = subject;
     let runs = !active_on.is_empty();
     let switches = switches(parts, board);
     let has = |state| parts.iter().flat_map(|part| &part.places).any(|(_, place)| place.state == state);
     let is_promoted = has(ServiceState::Promoted);
     let main = match () {
-        () if parts.iter().any(|part| part.has_failed) => Action::Cleanup,
+        () if *has_failures || parts.iter().any(|part| part.has_failed) => Action::Cleanup,
         () if !managed && !blocked => Action::Manage,
         () if !runs => Action::Start,
         () if !switches.is_empty() => Action::SwitchPrimary,

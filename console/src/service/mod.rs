@@ -15,6 +15,7 @@ use pengine::cib::ElementRef;
 use pengine::cib::edit::moves;
 use pengine::crm_language::element;
 use pengine::explain::{Wait, diagnose};
+use pengine::record::Parts;
 use pengine::{Cib, Settings};
 use pengine_control::{Evidence, ProblemKind};
 use pengine_controller::verdict::{Issue, evidence_for};
@@ -27,10 +28,11 @@ use crate::cluster::{View, in_background};
 use crate::document::editable;
 use crate::forms;
 use crate::layout::page;
-use crate::links::{node_path, service_path};
+use crate::links::{node_path, service_id, service_path};
 use crate::overview::Board;
 use crate::problem::Problem;
 use crate::session::Session;
+use crate::staleness;
 
 use actions::Subject;
 use state::Standing;
@@ -100,15 +102,19 @@ fn content(
     let definition = element(&editable, id);
     let why = Why::of(&diagnosis);
     let standing = definition.map(|definition| Standing::of(definition, board, &view.down()));
+    let own = definition.map(Parts::below);
+    let has_failures =
+        view.status.failures.iter().any(|failure| own.as_ref().is_some_and(|own| own.have(service_id(&failure.resource))));
     // The constraint of a switchover names the clone, and people look for it on the page of its primitive.
     let mut family = std::iter::successors(definition, |element| element.parent()).filter_map(ElementRef::id);
     let moved = family.find(|&own| moves(cib.root()).any(|found| found.resource == own));
     let markup = html! {
+        (staleness::notice(view))
         div.heading {
             h1 { (id) }
             @if let Some(Standing { state, parts, .. }) = standing {
                 (state.badge())
-                (actions::element(session, &Subject { id, explanation: &diagnosis.explanation, parts, moved }, board))
+                (actions::element(session, &Subject { id, explanation: &diagnosis.explanation, parts, moved, has_failures }, board))
             }
         }
         p.lead { (why.headline) }

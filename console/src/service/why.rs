@@ -69,7 +69,10 @@ impl<'d> Why<'d> {
                 let text = follows_other(link).unwrap_or_else(|| format!("{}.", item.to_string().trim_end_matches('.')));
                 Cause { text, items: Vec::new() }
             });
-            causes.splice(..0, links);
+            // What has happened to the resource matters more than why it has its node, even if it is over.
+            let has_failure = diagnosis.chains.iter().any(|chain| failure(chain).is_some());
+            let at = if has_failure { causes.len() } else { 0 };
+            causes.splice(at..at, links);
         } else {
             details.extend(placement);
         }

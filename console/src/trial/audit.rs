@@ -21,13 +21,14 @@ use crate::session::Session;
 pub(super) const PATH: &str = "/audit";
 
 pub(super) async fn start(State(app): State<Shared>, Posted(session, _): Posted<Fields>) -> Result<Redirect, Problem> {
-    let (document, _) = app.cluster.document(&session.user).await?;
-    app.audits.start(&session.user, document);
+    let (document, version) = app.cluster.document(&session.user).await?;
+    app.audits.start(&session.user, document, version);
     Ok(Redirect::to(PATH))
 }
 
-pub(super) async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Markup {
+pub(super) async fn show(Visitor(session): Visitor, State(app): State<Shared>) -> Result<Markup, Problem> {
     let job = app.audits.newest(&session.user);
+    let present = app.cluster.fresh_view(&session.user).await?.status.version;
     let content = html! {
         h1 { "Every failure" }
         @match &job {
@@ -42,11 +43,15 @@ pub(super) async fn show(Visitor(session): Visitor, State(app): State<Shared>) -
                     p data-reload="1000" role="status" { progress max=(all.max(1)) value=(done) {} " " (done) " of " (all) " failures tried" }
                     noscript { p { "Load the page again to see the progress." } }
                 }
+                Some(_) if (job.version.admin_epoch, job.version.epoch) != (present.admin_epoch, present.epoch) => {
+                    p.verdict.notable { "The configuration has changed since the failures were tried at " (time_element(job.begun)) ", so that result no longer holds." }
+                    (start_button(&session, "Try again"))
+                }
                 Some(found) => { p { "Tried with the cluster as it was at " (time_element(job.begun)) "." } (results(found)) (start_button(&session, "Try again")) }
             }
         }
     };
-    page(&session, PATH, "Every failure", &content)
+    Ok(page(&session, PATH, "Every failure", &content))
 }
 
 fn start_button(session: &Session, text: &str) -> Markup {
@@ -93,7 +98,7 @@ fn results(Results { verdict, idle }: &Results) -> Markup {
         }
         @for plan in &verdict.stuck_plans { p.verdict.notable { "If " (scenario_text(&plan.scenario)) ":" @for cause in &plan.causes { " " (cause) } } }
         @for warning in &verdict.warnings { p.verdict.notable { "Warning: " (warning) "." } }
-        p { "What happens to each resource if one of these nodes fails: " @if !is_dense { "● it stays, " } "→ it moves, ✖ it is lost." @if is_dense { " An empty place means that it stays." } }
+        p { "What happens to each resource if one of these nodes fails: " @if !is_dense { "● it stays, " } "→ it moves, ○ it stops and is no longer needed, ✖ it is lost." @if is_dense { " An empty place means that it stays." } }
         div.scroll {
             table.board.(if is_dense { "dense" } else { "wide" }) {
                 thead { tr { th scope="col" { "Resource" } @for column in &columns { th scope="col" { @if is_dense { small { (column.node) } } @else { (column.node) } } } } }
@@ -134,6 +139,7 @@ fn assumption_text(assumption: &Assumption) -> String {
 /// A failure of a node, and what happens to the services.
 struct Column<'r> {
     node: &'r str,
+    survives: HashSet<&'r str>,
     lost: HashSet<&'r str>,
     moved: HashSet<&'r str>,
 }
@@ -142,14 +148,16 @@ impl<'r> Column<'r> {
     fn of(report: &'r ScenarioReport) -> Option<Self> {
         let Scenario::NodeFailure { node } = &report.scenario else { return None };
         let lost = report.lost.iter().chain(&report.demoted).map(String::as_str).collect();
-        Some(Self { node, lost, moved: report.moved.iter().map(|moved| moved.service.as_str()).collect() })
+        let survives = report.survives.iter().map(String::as_str).collect();
+        Some(Self { node, survives, lost, moved: report.moved.iter().map(|moved| moved.service.as_str()).collect() })
     }
 
     fn fate_of(&self, service: &str) -> Fate {
         match () {
             () if self.lost.contains(service) => Fate::Lost,
             () if self.moved.contains(service) => Fate::Moves,
-            () => Fate::Stays,
+            () if self.survives.contains(service) => Fate::Stays,
+            () => Fate::Stops,
         }
     }
 }
@@ -159,6 +167,8 @@ impl<'r> Column<'r> {
 enum Fate {
     Stays,
     Moves,
+    /// It ends, and nobody needs it any more, such as the connection to the failed node.
+    Stops,
     Lost,
 }
 
@@ -167,6 +177,7 @@ fn cell(node: &str, fate: Fate, is_dense: bool) -> Markup {
         Fate::Stays if is_dense => return html! { td {} },
         Fate::Stays => ("started", "●", "stays"),
         Fate::Moves => ("changing", "→", "moves"),
+        Fate::Stops => ("stopped", "○", "stops"),
         Fate::Lost => ("lost", "✖", "is lost"),
     };
     html! { td class=(class) data-node={ "if " (node) " fails" } title={ (text) " if " (node) " fails" } { span aria-hidden="true" { (sign) } b { (text) } } }

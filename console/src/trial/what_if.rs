@@ -4,7 +4,7 @@ use axum::extract::{Query, State};
 use maud::{Markup, html};
 use pengine::audit::Premises;
 use pengine::outcome::{Prediction, Situation};
-use pengine::search::WhyNot;
+use pengine::search::{Events, ResourceFailure, WhyNot};
 use pengine::simulate::Injections;
 use pengine::{Cib, Settings};
 use pengine_control::{Change, NodeChange, Reply, Request};
@@ -18,7 +18,7 @@ use crate::cluster::{in_background, off_topic};
 use crate::diagnosis::passages;
 use crate::document::editable;
 use crate::layout::page;
-use crate::overview::{Board, Service};
+use crate::overview::{Board, Service, ServiceState};
 use crate::plan::{self, Plan, PlannedFor};
 use crate::problem::Problem;
 
@@ -35,6 +35,8 @@ const FEW: usize = 8;
 const QUORUM: &str = "quorum";
 /// The name of the field for an expectation.
 const EXPECTED: &str = "expect";
+/// Stands between a resource and the node where it fails. The id of a resource has no spaces.
+const ON: &str = " on ";
 
 pub(super) async fn show(
     Visitor(session): Visitor,
@@ -48,20 +50,20 @@ pub(super) async fn show(
         let nodes = chosen.iter().filter(|(_, at)| at == event).filter_map(|(name, _)| name.strip_prefix("node:"));
         nodes.map(str::to_owned).collect()
     };
-    let failing = value("service");
-    let parts = parts_of(&board, failing);
-    let failing_service = if let [only] = parts[..] { Some(only) } else { None };
+    let failing = value("service").trim();
+    let (resource, node) = failing.split_once(ON).map_or((failing, None), |(resource, node)| (resource, Some(node.trim())));
+    let parts = parts_of(&board, resource);
+    let can_fail = matches!(parts[..], [only] if places(&board, only).any(|own| node.is_none_or(|node| node == own)));
+    let is_unknown = !failing.is_empty() && !can_fail;
     let loses_quorum = !value(QUORUM).is_empty();
-    let injections = Injections {
-        node_fail: with("fails"),
-        node_down: with("leaves"),
-        operations: failing_service.and_then(|service| failed_monitor(&board, service)).into_iter().collect(),
-        ..Injections::default()
-    };
+    let mut events = Events::default();
+    events.injections = Injections { node_fail: with("fails"), node_down: with("leaves"), ..Injections::default() };
+    if can_fail {
+        events.resource_failures.push(ResourceFailure { resource: parts[0].id.clone(), node: node.map(str::to_owned) });
+    }
     let standby = with("standby");
-    let is_unknown = !failing.is_empty() && injections.operations.is_empty();
     let expected = value(EXPECTED).trim().to_owned();
-    let is_asked = !injections.is_empty() || !standby.is_empty() || loses_quorum || !expected.is_empty();
+    let is_asked = events != Events::default() || !standby.is_empty() || loses_quorum || !expected.is_empty();
     let plan = if is_asked {
         let standby = standby.into_iter().map(|node| Change::Node { node, change: NodeChange::Standby { on: true } });
         let document = match app.cluster.ask(&session.user, Request::Outcome { changes: standby.collect() }).await? {
@@ -70,14 +72,15 @@ pub(super) async fn show(
         };
         let plan = in_background(move || {
             let document = if loses_quorum { without_quorum(&document)? } else { document };
-            let answer = (!expected.is_empty()).then(|| why_not(&document, &expected, injections.clone())).transpose()?;
-            let prediction = predict(&document, injections.clone())?;
+            let answer = (!expected.is_empty()).then(|| why_not(&document, &expected, events.clone())).transpose()?;
+            let prediction = predict(&document, events.clone())?;
             // The first transition is drawn with the votes that are left.
             let quorum = prediction.start.root().attr("have-quorum").map(str::to_owned);
-            let (injections, forecast) = (Injections { quorum, ..injections }, of_prediction(&prediction));
-            Ok::<_, Problem>((Plan::of(&document, injections, PlannedFor::Now)?.with_forecast(Some(forecast)), answer))
+            let plan = Plan::of(&document, Injections { quorum, ..prediction.injections.clone() }, PlannedFor::Now)?;
+            let plan = plan.without_nodes(events.injections.node_fail).with_forecast(Some(of_prediction(&prediction)));
+            Ok::<_, Problem>((plan, answer, prediction.unnoticed_text()))
         });
-        let (plan, answer) = plan.await??;
+        let (plan, answer, unnoticed) = plan.await??;
         Some(html! {
             @match answer {
                 Some(Ok((answer, cib))) => section #expectation { h2 { "Your expectation" } (passages(&session, &answer.passages(), &cib)) },
@@ -85,6 +88,7 @@ pub(super) async fn show(
                 None => {},
             }
             h2 { "What the cluster would do" }
+            @for sentence in unnoticed { p.verdict.bad { (sentence) } }
             (plan::element(&plan))
         })
     } else {
@@ -107,7 +111,7 @@ pub(super) async fn show(
                 div {
                     label for="service" { "A resource fails" }
                     input #service name="service" list="services" value=(failing) placeholder="none";
-                    datalist #services { @for service in &board.services { option { (service.id) } } }
+                    datalist #services { @for service in &board.services { (choices(&board, service)) } }
                 }
                 div {
                     label for=(QUORUM) { "Quorum" }
@@ -123,24 +127,24 @@ pub(super) async fn show(
             }
             div.buttons { button.main { "Try it" } a href=(super::audit::PATH) { "Try every failure" } }
         }
-        @if is_unknown { p.verdict.notable role="alert" { (no_failure(failing, &parts)) } }
+        @if is_unknown { p.verdict.notable role="alert" { (no_failure(resource, node, &parts)) } }
         @if !is_asked && !chosen.is_empty() && !is_unknown { p { "Choose something that fails." } }
         @if let Some(plan) = plan { (plan) }
     };
     Ok(page(&session, PATH, "What if", &content))
 }
 
-fn predict(document: &str, injections: Injections) -> Result<Prediction, Problem> {
+fn predict(document: &str, events: Events) -> Result<Prediction, Problem> {
     let situation =
         Situation::recorded(plan::parse(document)?, Settings { now: now(), ..Settings::default() }, Premises::default());
-    let prediction = Question::default().after(injections).predict(&situation);
+    let prediction = Question::default().with_events(events).predict(&situation);
     prediction.map_err(|error| Problem::Invalid(error.to_string()))
 }
 
 /// The answer to an expectation with the CIB that it is for, or the mistake in the expectation.
-fn why_not(document: &str, expected: &str, injections: Injections) -> Result<Result<(WhyNot, Cib), QuestionError>, Problem> {
+fn why_not(document: &str, expected: &str, events: Events) -> Result<Result<(WhyNot, Cib), QuestionError>, Problem> {
     let (cib, settings) = (plan::parse(document)?, Settings { now: now(), ..Settings::default() });
-    let question = Question::default().expect(expected).after(injections);
+    let question = Question::default().expect(expected).with_events(events);
     Ok(question.answer(&cib, &settings).map(|answer| (answer, cib)))
 }
 
@@ -162,11 +166,11 @@ fn parts_of<'b>(board: &'b Board, name: &str) -> Vec<&'b Service> {
 }
 
 /// Why nothing fails, and what to choose.
-fn no_failure(name: &str, parts: &[&Service]) -> Markup {
+fn no_failure(name: &str, node: Option<&str>, parts: &[&Service]) -> Markup {
     html! {
         @match parts {
             [] => { "There is no resource '" (name) "'." },
-            [_] => { "'" (name) "' doesn't run, so it can't fail." },
+            [_] => { "'" (name) "' doesn't run" @if let Some(node) = node { " on " (node) } ", so it can't fail." },
             _ => {
                 "'" (name) "' has several resources. Choose the one that fails: "
                 @for (at, part) in parts.iter().enumerate() {
@@ -178,8 +182,18 @@ fn no_failure(name: &str, parts: &[&Service]) -> Markup {
     }
 }
 
-/// The failure of a service where it runs, as the engine wants it.
-fn failed_monitor(board: &Board, service: &Service) -> Option<String> {
-    let (column, _) = service.places.first()?;
-    Some(format!("{}_monitor_10000@{}=1", service.id, board.nodes[*column].name))
+/// The nodes that a service runs on.
+fn places<'b>(board: &'b Board, service: &'b Service) -> impl Iterator<Item = &'b str> {
+    service.places.iter().map(|(column, _)| board.nodes[*column].name.as_str())
+}
+
+/// The ways to name a service. If it has several instances, each of them can fail.
+fn choices(board: &Board, service: &Service) -> Markup {
+    html! {
+        @if service.places.len() < 2 { option { (service.id) } } @else {
+            @for (node, (_, place)) in places(board, service).zip(&service.places) {
+                option value={ (service.id) (ON) (node) } { @if place.state == ServiceState::Promoted { "the primary" } }
+            }
+        }
+    }
 }

@@ -13,7 +13,7 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, found: &mut Findings
     let down = metrics.lines().filter_map(|line| line.strip_prefix("pengine_resource_outage{resource=\"")?.strip_suffix("\"} 1"));
     let down: Names = down.flat_map(|name| subject.members(name)).collect();
     // What stops because a resource was told to stop is no outage.
-    let is_complete = story.lost().is_subset(&down) || matches!(story.event, Event::Stop(_));
+    let is_complete = story.lost().is_subset(&down) || matches!(story.event, Event::Stop(_)) || story.is_unnoticed;
     found.require(is_complete && down.is_subset(&story.missing(subject)), "1 metrics", || format!("{down:?}\n  {story:?}"));
     let status = run("pengine status");
     let mut awaited =

@@ -139,6 +139,13 @@ impl Live {
         self.runtime.block_on(failures).unwrap().unwrap();
     }
 
+    pub fn crash(&self, service: &str, node: &str) {
+        let incident = Incident::ServiceCrashes { service: service.to_owned(), node: node.to_owned() };
+        for incident in [Incident::FencedNodesStayOff, incident] {
+            self.runtime.block_on(self.controls.cause(incident)).unwrap();
+        }
+    }
+
     pub fn page(&self, path: &str) -> String {
         self.console.get(path, &[&self.cookies]).body
     }

@@ -13,6 +13,8 @@ use super::{Findings, LeftOut, Live, Subject};
 #[derive(Debug)]
 pub enum Event {
     Failure(Vec<String>),
+    /// A primitive fails on a node.
+    Crash(String, String),
     Standby(String),
     Stop(String),
     Ban(String, String),
@@ -24,6 +26,8 @@ pub struct Story {
     pub event: Event,
     pub before: Places,
     pub after: Places,
+    /// The prediction says that the cluster takes the crashed resource for healthy.
+    pub is_unnoticed: bool,
 }
 
 impl Event {
@@ -32,6 +36,14 @@ impl Event {
         chance.shuffle(&mut nodes);
         let is_plain = |name: &&String| subject.cib.section("resources").unwrap().children().any(|top| top.id() == Some(name));
         let plain = before.iter().filter(|(name, _)| is_plain(name)).filter_map(|(name, on)| Some((name, on.keys().next()?)));
+        let instances = before.iter().flat_map(|(name, on)| on.keys().map(move |node| (name.clone(), node.clone())));
+        let connections = Vec::from_iter(subject.remote_nodes().into_iter().filter(|name| !before[name].is_empty()));
+        let services = Vec::from_iter(instances.filter(|(name, _)| !connections.contains(name)));
+        match (chance.u8(..6), chance.choice(connections), chance.choice(services)) {
+            (0 | 1, Some(remote), _) => return Self::Failure(vec![remote]),
+            (2 | 3, _, Some((name, node))) => return Self::Crash(name, node),
+            _ => {}
+        }
         match (chance.u8(..10), chance.choice(Vec::from_iter(plain))) {
             (0..2, _) if nodes.len() > 2 => Self::Failure(nodes[..2].to_vec()),
             (0..6, _) if nodes.len() > 1 => Self::Failure(nodes[..1].to_vec()),
@@ -44,7 +56,7 @@ impl Event {
     /// The command that makes it, and the same for the library.
     fn change(&self) -> Option<(String, Change)> {
         match self {
-            Self::Failure(_) => None,
+            Self::Failure(_) | Self::Crash(..) => None,
             Self::Standby(node) => Some((format!("pengine node standby {node}"), Change::standby(node, true))),
             Self::Stop(name) => Some((format!("pengine resource stop {name}"), Change::stop(name))),
             Self::Ban(name, node) => Some((format!("pengine resource ban {name} {node}"), Change::ban(name, node))),
@@ -54,6 +66,7 @@ impl Event {
     fn in_scenario(&self) -> String {
         match self {
             Self::Failure(nodes) => format!("fail node {}", nodes.join(" ")),
+            Self::Crash(name, node) => format!("fail {name} on {node}"),
             Self::Standby(node) => format!("standby {node}"),
             Self::Stop(name) => format!("stop {name}"),
             Self::Ban(name, node) => format!("ban {name} from {node}"),
@@ -63,6 +76,7 @@ impl Event {
     fn in_audit(&self) -> Option<Value> {
         match self {
             Self::Failure(nodes) if nodes.len() == 1 => Some(json!({"kind": "node_failure", "node": nodes[0]})),
+            Self::Crash(name, node) => Some(json!({"kind": "resource_failure", "service": name, "node": node})),
             Self::Standby(node) => Some(json!({"kind": "standby", "node": node})),
             _ => None,
         }
@@ -71,8 +85,17 @@ impl Event {
     fn in_what_if(&self) -> Option<String> {
         match self {
             Self::Failure(nodes) => Some(Vec::from_iter(nodes.iter().map(|node| format!("node:{node}=fails"))).join("&")),
+            Self::Crash(name, node) => Some(format!("service={name}+on+{node}")),
             Self::Standby(node) => Some(format!("node:{node}=standby")),
             _ => None,
+        }
+    }
+
+    /// The options that make `explain` assume it.
+    fn in_explain(&self) -> String {
+        match self {
+            Self::Crash(name, node) => format!(" --resource-fail {name}@{node}"),
+            _ => self.failed_nodes().iter().flat_map(|node| [" --node-fail ", node]).collect(),
         }
     }
 
@@ -96,14 +119,18 @@ impl Story {
     pub fn lost(&self) -> Names {
         let mut lost = lost(&self.before, &self.after);
         lost.retain(|name| !matches!(&self.event, Event::Stop(stopped) if stopped == name));
+        // Nobody misses the connection to a remote node that is off.
+        lost.retain(|name| !self.event.failed_nodes().contains(name));
         lost
     }
 
     /// The services that don't run in the end, or could have a primary and have none.
     pub fn missing(&self, subject: &Subject) -> Names {
         let marks = subject.elements("nvpair").filter(|pair| pair.attr("name") == Some("promotable"));
-        let clones =
-            marks.filter_map(|pair| pair.parent()?.parent()).chain(subject.elements("master")).chain(subject.elements("bundle"));
+        let bundles = subject
+            .elements("bundle")
+            .filter(|bundle| bundle.children().any(|part| part.attr("promoted-max").or(part.attr("masters")).is_some()));
+        let clones = marks.filter_map(|pair| pair.parent()?.parent()).chain(subject.elements("master")).chain(bundles);
         let promotable: Names = clones.flat_map(|clone| subject.members(clone.id().unwrap())).collect();
         let is_missing = |name: &&String| {
             self.after[*name].is_empty() || promotable.contains(*name) && primaries(&self.after, name).is_empty()
@@ -137,6 +164,9 @@ impl Story {
         for (name, nodes) in &self.after {
             let mut said: Names =
                 self.before[name].keys().filter(|node| !self.event.failed_nodes().contains(node)).cloned().collect();
+            said.retain(|node| {
+                !self.is_unnoticed || !matches!(&self.event, Event::Crash(crashed, on) if (crashed, on) == (name, node))
+            });
             for effect in list(&outcome["effects"]).iter().filter(|effect| names(&effect["resources"]).contains(name)) {
                 match effect["kind"].as_str().unwrap() {
                     "down" | "maybe_down" => said.clear(),
@@ -167,7 +197,7 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
     let (program, before) = (&live.program, live.settle()?);
     let event = Event::draw(subject, &before, chance);
     program.write("before.xml", &live.cib());
-    let failures: String = event.failed_nodes().iter().flat_map(|node| [" --node-fail ", node]).collect();
+    let failures = event.in_explain();
     let question = event.change().map_or_else(|| format!("pengine explain -L{failures}"), |(command, _)| command + " --dry-run");
     let said = program.run(&question);
     if !said.is_success && event.change().is_some() {
@@ -185,9 +215,12 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
         summaries.push(("1 --diff", first_line(&program.run("pengine explain before.xml --diff new.xml").text)));
     } else {
         program.write("start.xml", &live.cib());
-        live.switch_off(event.failed_nodes());
+        match &event {
+            Event::Crash(name, node) => live.crash(name, node),
+            _ => live.switch_off(event.failed_nodes()),
+        }
     }
-    let story = Story { event, before, after: live.settle()? };
+    let story = Story { event, before, after: live.settle()?, is_unnoticed: !outcome["unnoticed"].is_null() };
     if story.after.values().flat_map(|nodes| nodes.keys()).any(|node| story.after.get(node).is_some_and(|hosts| hosts.is_empty()))
     {
         return Err("a remote node goes on without its connection, out of the cluster's sight");
@@ -208,6 +241,8 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
     let problems = outcome["problems"].to_string();
     expected
         .retain(|text| text.strip_suffix(" stopped").is_none_or(|name| !problems.contains(&format!("the state of {name} on"))));
+    // Nor does it for a resource that has failed and is blocked.
+    expected.retain(|text| text.strip_suffix(" stopped").is_none_or(|name| !problems.contains(&format!("{name} is blocked"))));
     expected.extend(story.event.failed_nodes().iter().map(|node| format!("{node} offline")));
     let options: String = expected.iter().flat_map(|text| [" --expect '", text, "'"]).collect();
     let said = program.run(&format!("pengine explain start.xml{failures}{options}"));
@@ -248,7 +283,12 @@ fn judge_audit(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, 
     let Some(scenario) = story.event.in_audit() else { return };
     if let ([node], 0) = (story.event.failed_nodes(), chance.u8(..4)) {
         let page = live.program.run("pengine report before.xml").text;
-        let calm = Story { event: Event::Failure(Vec::new()), before: story.before.clone(), after: story.before.clone() };
+        let calm = Story {
+            event: Event::Failure(Vec::new()),
+            before: story.before.clone(),
+            after: story.before.clone(),
+            is_unnoticed: false,
+        };
         calm.judge_outages(subject, "1 report", &paragraph(&page, "class=\"headline\""), found);
         let rows = page.split("<li>").skip(1).filter_map(|row| row.split('<').next()?.split_once(": "));
         let is_meant = |scenarios: &str| scenarios.split([' ', ',']).next() == Some(node) && scenarios.contains(" fails");
@@ -256,7 +296,8 @@ fn judge_audit(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, 
         return story.judge_outages(subject, "1 report", &row, found);
     }
     let audit = live.program.json("pengine audit before.xml");
-    let results = list(&audit["scenarios"]).iter().filter(|result| result["scenario"] == scenario);
+    let is_meant = |tried: &Value| scenario.as_object().unwrap().iter().all(|(name, value)| tried[name] == *value);
+    let results = list(&audit["scenarios"]).iter().filter(|result| is_meant(&result["scenario"]));
     let losses = results.flat_map(|result| list(&result["lost"]).iter().chain(list(&result["demoted"])));
     let said: Names = losses.flat_map(|loss| subject.members(loss.as_str().or(loss["service"].as_str()).unwrap())).collect();
     found.require(said == story.lost(), "1 audit", || format!("{said:?}\n  {story:?}"));

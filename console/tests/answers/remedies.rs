@@ -10,6 +10,10 @@ use super::{Findings, LeftOut, Live, Subject};
 
 pub fn judge(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, found: &mut Findings) -> Result<(), LeftOut> {
     let before = &story.after;
+    // No command helps a node that is off, and none is suggested for a resource that counts as healthy.
+    if story.is_unnoticed || story.event.failed_nodes().iter().any(|node| before.contains_key(node)) {
+        return Ok(());
+    }
     let missing = chance.choice(story.missing(subject));
     let name = missing.clone().or_else(|| chance.choice(before.keys()).cloned()).unwrap();
     let mut others = subject.nodes();

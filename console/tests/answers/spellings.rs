@@ -115,6 +115,10 @@ fn use_references(cib: &mut EditableCib) {
     let resources = cib.section_mut("resources");
     for (primitive, id) in primitives(cib) {
         let element = cib.element(primitive);
+        // A template of a connection would be another remote node.
+        if element.attr("type") == Some("remote") {
+            continue;
+        }
         let pairs = element.children().filter(|_| !is_node(element)).flat_map(|set| set.children_named("nvpair"));
         let pairs = Vec::from_iter(pairs.filter_map(|pair| Some((pair.element_id(), pair.id()?.to_owned()))));
         let store = cib.tree_mut().duplicate(primitive, resources);

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use fastrand::Rng;
 use pengine::Cib;
 use pengine::cib::{ConfiguredResource, ElementRef};
 use pengine::config::Config;
@@ -33,14 +34,15 @@ impl Subject {
 
     /// Every third one has capacities. None if the plot is large, or its constraints contradict each other.
     pub fn random(seed: u64) -> Option<Self> {
-        let (plot, mut chance) = (Plot::of(seed), fastrand::Rng::with_seed(!seed));
+        let (plot, mut chance) = (Plot::of(seed), Rng::with_seed(!seed));
         let with_capacity = |line: &str| match line.split(' ').next() {
             Some("node") => format!("{line} utilization cpu={}\n", chance.u8(2..6)),
             Some("primitive") if line.contains("ocf:x:") => format!("{line} utilization cpu={}\n", chance.u8(0..3)),
             Some("property") => format!("{line} placement-strategy=balanced\n"),
             _ => format!("{line}\n"),
         };
-        let text = if seed % 3 == 2 { plot.text.lines().map(with_capacity).collect() } else { plot.text };
+        let text: String = if seed % 3 == 2 { plot.text.lines().map(with_capacity).collect() } else { plot.text };
+        let text = with_more_kinds(&text, &mut chance);
         let config = Config::from_crm(&text).ok().filter(|_| plot.nodes.len() < LARGE)?;
         Some(Self { name: seed.to_string(), seed, cib: config.cib().clone() })
     }
@@ -55,6 +57,12 @@ impl Subject {
         members.filter_map(|node| node.attr("uname")).map(str::to_owned).collect()
     }
 
+    /// The nodes that have a connection as their resource.
+    pub fn remote_nodes(&self) -> Vec<String> {
+        let connections = self.elements("primitive").filter(|primitive| primitive.attr("type") == Some("remote"));
+        connections.filter_map(ElementRef::id).map(str::to_owned).collect()
+    }
+
     /// The primitives apart from the fence devices.
     pub fn services(&self) -> Names {
         services_in(self.cib.root())
@@ -64,6 +72,32 @@ impl Subject {
     pub fn members(&self, name: &str) -> Names {
         self.cib.root().descendants().filter(|element| element.id() == Some(name)).flat_map(services_in).collect()
     }
+}
+
+/// Gives the monitors other intervals, and sometimes adds a remote node and a bundle.
+fn with_more_kinds(plot: &str, chance: &mut Rng) -> String {
+    let mut text = String::new();
+    for line in plot.lines() {
+        let interval = chance.choice(["10s", "7s", "30s", "2min", "2500ms"]).unwrap();
+        text += &line.replace("interval=10s", &format!("interval={interval}"));
+        text.push('\n');
+    }
+    if chance.u8(..3) == 0 {
+        text += "primitive far ocf:pacemaker:remote server=192.0.2.77 op monitor interval=10s\n\
+                 primitive app ocf:x:service op monitor interval=15s\n";
+        text += chance.choice(["location app-far app 100: far\n", "location app-far app rule -inf: #uname ne far\n"]).unwrap();
+        if chance.u8(..5) > 0 {
+            text += "primitive fence-far stonith:fence_x pcmk_host_list=far\n";
+        }
+    }
+    if chance.u8(..4) == 0 {
+        text += &format!(
+            "primitive shop ocf:x:service op monitor interval=20s\n\
+             bundle shops docker image=shop replicas={} network control-port=3121 primitive shop\n",
+            chance.u8(1..3)
+        );
+    }
+    text
 }
 
 fn services_in(element: ElementRef<'_>) -> Names {

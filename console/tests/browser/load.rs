@@ -18,7 +18,9 @@ fn a_node_that_returns_is_filled_on_request() {
         cluster.change(Change::Node { node: "erin".to_owned(), change });
         page.open(&cluster.url("/load")).await;
         page.has("//tr[th='dave'][contains(., '16 of 32 (50%)')]").await;
+        page.fill("most_moves", "1.0").await;
         page.press("Rebalance …").await;
+        page.shows("pengine resource rebalance --max-moves 1").await;
         confirm(page).await;
         page.has(&running("x", "erin")).await;
     });

@@ -9,6 +9,7 @@ mod failure;
 mod forged;
 mod forms;
 mod history;
+mod honesty;
 mod hostile_names;
 mod large;
 mod load;

@@ -14,7 +14,9 @@ pub enum Incident {
     NodeFails { node: String },
     /// A node that has failed starts again.
     NodeReturns { node: String },
-    /// A primitive fails once.
+    /// From now on, a node that is fenced doesn't boot again. Predictions assume that.
+    FencedNodesStayOff,
+    /// A primitive fails once. The cluster learns of that only from a monitor, and the clock skips ahead to it.
     ServiceCrashes { service: String, node: String },
     /// A primitive fails, and can't start on this node any more.
     ServiceBreaks { service: String, node: String },
@@ -36,6 +38,10 @@ pub enum IncidentError {
     #[error("{0} is not broken, so there is nothing to mend")]
     NotBroken(String),
     /// The service is unknown, or doesn't run there.
+    #[error("{service} doesn't run on {node}, so it can't fail there")]
+    #[allow(missing_docs)]
+    NotRunning { service: String, node: String },
+    /// The cluster doesn't accept the news of a failure.
     #[error(transparent)]
     Refused(#[from] pengine_controller::Error),
     /// The cluster doesn't run any more.

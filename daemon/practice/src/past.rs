@@ -45,7 +45,12 @@ impl Past {
         let now = Now { monotonic_ms: 0, epoch_s: present.epoch_s - AGE_S };
         let mut player = Player { cluster: PracticeCluster::new(cib, now)?, now };
         player.wait();
+        let problems = player.cluster.problems();
         player.failures();
+        // Some clusters don't recover from these failures by themselves, and nobody wants to begin with a broken one.
+        if self == Self::Failures && player.cluster.problems() > problems {
+            return Self::None.play(cib, present);
+        }
         if self == Self::FailuresAndChanges {
             player.changes();
         }
@@ -81,6 +86,7 @@ impl Player {
     fn cause(&mut self, incident: Incident) {
         // The only node of a cluster can't fail. Then the past is shorter.
         if self.cluster.suffer(self.now, incident).is_ok() {
+            self.now.monotonic_ms += self.cluster.skip_to_monitors(self.now);
             self.wait();
         }
     }

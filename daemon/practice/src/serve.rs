@@ -116,6 +116,7 @@ impl Practice {
                     match order {
                         Order::Suffer(incident, answer) => {
                             let result = cluster.suffer(now(), incident);
+                            past_ms += cluster.skip_to_monitors(now());
                             damage.send_replace(cluster.damage().clone());
                             drop(answer.send(result));
                         }

@@ -9,7 +9,7 @@ use pengine::history::LogEntry;
 use pengine::transition::Work;
 use pengine_control::{Change, Request, ResourceChange};
 use pengine_controller::core::{Address, Call, Now, RequestId, Settings, TransitionInput, base_name};
-use pengine_controller::simulated_agents::{Agents, duration};
+use pengine_controller::simulated_agents::{Agents, Place, duration};
 use pengine_controller::{Controller, Error, Event, Job, JobId, Message, Outcome, Time};
 use pengine_host::time_zone::local_zone;
 
@@ -22,6 +22,10 @@ const BOOT_MS: u64 = 5000;
 const STUCK_MS: u64 = 65_000;
 /// A cluster that is busy for longer repeats its actions without end.
 const RESTLESS_MS: u64 = 200_000;
+/// The clock skips at most so far to reach a monitor. A rarer one finds a failure in its own time.
+const LONGEST_SKIP_MS: u64 = 3_600_000;
+/// A monitor may come so much later than its interval says.
+const MONITOR_MARGIN_MS: u64 = 1000;
 
 /// Why a CIB can't be practised with.
 #[derive(Debug, thiserror::Error)]
@@ -45,7 +49,12 @@ pub struct PracticeCluster {
     online: BTreeSet<String>,
     /// Nodes that were switched off, after the time when they come back.
     returning: BTreeSet<(u64, String)>,
+    keeps_fenced_nodes_off: bool,
     damage: Damage,
+    /// The interval of the monitor that has last looked at each instance.
+    monitors: BTreeMap<Place, Duration>,
+    /// The instances that have failed, each with the time by which its monitor will have found that.
+    unnoticed: BTreeMap<Place, u64>,
     /// What nobody has taken yet.
     records: Vec<Record>,
     /// The `admin_epoch` and `epoch` of the last configuration among the records.
@@ -95,7 +104,10 @@ impl PracticeCluster {
             running: BTreeMap::new(),
             online: members.iter().map(|(name, _)| (*name).to_owned()).collect(),
             returning: BTreeSet::new(),
+            keeps_fenced_nodes_off: false,
             damage: Damage::default(),
+            monitors: BTreeMap::new(),
+            unnoticed: BTreeMap::new(),
             records: Vec::new(),
             recorded: None,
         };
@@ -117,6 +129,13 @@ impl PracticeCluster {
         match incident {
             Incident::NodeFails { node } if self.is_remote(&node) && self.controller.core().is_online(&node) => {
                 self.agents.switch_remote_off(&node);
+                let connections = Vec::from_iter(self.agents.instances(&node).map(|(place, _)| place.clone()));
+                for place in connections {
+                    // A connection that breaks needs no monitor.
+                    if !self.await_monitor(now, place.clone()) {
+                        self.controller.handle(time(now), Event::Failed { resource: place.0, node: place.1 })?;
+                    }
+                }
                 self.damage.nodes.insert(node);
             }
             Incident::NodeFails { node } if !self.online.contains(&node) => return Err(IncidentError::NotOnline(node)),
@@ -126,13 +145,15 @@ impl PracticeCluster {
                 self.damage.nodes.insert(node);
                 self.report_members(now);
             }
+            Incident::FencedNodesStayOff => self.keeps_fenced_nodes_off = true,
             Incident::NodeReturns { node } => {
                 let node = self.damage.nodes.take(&node).ok_or(IncidentError::NotBroken(node))?;
                 self.switch_on(node);
                 self.report_members(now);
             }
             Incident::ServiceCrashes { service, node } => {
-                self.controller.handle(time(now), Event::Failed { resource: service, node })?;
+                let place = self.agents.break_instance(&service, &node).ok_or(IncidentError::NotRunning { service, node })?;
+                self.await_monitor(now, place);
             }
             Incident::ServiceBreaks { service, node } => {
                 self.suffer(now, Incident::ServiceCrashes { service: service.clone(), node: node.clone() })?;
@@ -147,6 +168,26 @@ impl PracticeCluster {
             }
         }
         Ok(())
+    }
+
+    /// Returns whether a failed instance has a monitor.
+    fn await_monitor(&mut self, now: Now, place: Place) -> bool {
+        let Some(interval) = self.monitors.get(&place) else { return false };
+        let interval_ms = u64::try_from(interval.as_millis()).unwrap_or(u64::MAX).min(LONGEST_SKIP_MS);
+        self.unnoticed.insert(place, now.monotonic_ms + interval_ms + MONITOR_MARGIN_MS);
+        true
+    }
+
+    /// Runs ahead of the clock until the monitors have found what has failed, so that nobody has to wait for them. Returns how far.
+    pub(crate) fn skip_to_monitors(&mut self, begin: Now) -> u64 {
+        let mut skipped_ms = 0;
+        while let Some(&limit) = self.unnoticed.values().max() {
+            let Some(next) = self.deadline().filter(|&next| next <= limit) else { break };
+            skipped_ms = next.saturating_sub(begin.monotonic_ms).max(skipped_ms + 1);
+            self.tick(Now { monotonic_ms: begin.monotonic_ms + skipped_ms, ..begin });
+        }
+        self.unnoticed.clear();
+        skipped_ms
     }
 
     /// The node in whose name the cluster answers.
@@ -195,12 +236,22 @@ impl PracticeCluster {
         (skipped_ms, None)
     }
 
+    pub(crate) fn problems(&self) -> usize {
+        self.controller.status().problems.len()
+    }
+
     fn places(&self) -> Places {
         let elements = self.controller.cib().section("resources").into_iter().flat_map(ElementRef::descendants);
         let services =
             elements.filter(|element| element.name() == "primitive" && !ConfiguredResource::of(*element).is_fence_device());
-        let nodes =
-            |name| self.agents.instances(name).map(|((_, node), found)| (node.clone(), *found == Outcome::Promoted)).collect();
+        let works = |(_, found): &(&Place, &Outcome)| matches!(found, Outcome::Running | Outcome::Promoted);
+        let nodes = |name| {
+            self.agents
+                .instances(name)
+                .filter(works)
+                .map(|((_, node), found)| (node.clone(), *found == Outcome::Promoted))
+                .collect()
+        };
         services.filter_map(ElementRef::id).map(|name| (name.to_owned(), nodes(name))).collect()
     }
 
@@ -253,7 +304,9 @@ impl PracticeCluster {
             self.report_members(now);
         }
         while let Some(job) = self.controller.poll_job() {
-            let takes_ms = u64::try_from(duration(&job).as_millis()).unwrap_or(0);
+            // If a monitor on a dead remote node ended at once, it would fail before the connection does.
+            let is_unanswered = matches!(job.work(), Work::Monitor { .. }) && self.agents.is_unreachable(&job);
+            let takes_ms = u64::try_from(if is_unanswered { job.timeout() } else { duration(&job) }.as_millis()).unwrap_or(0);
             self.running.insert((now.monotonic_ms + takes_ms, job.id()), job);
         }
         self.record_configuration();
@@ -265,12 +318,26 @@ impl PracticeCluster {
         let _ = self.controller.finish(time(now), job.id(), outcome);
         let work = job.work();
         let node = work.node();
+        let place = (work.resource().unwrap_or_default().to_owned(), node.to_owned());
+        match work {
+            Work::Monitor { interval: Some(interval), .. } => {
+                self.unnoticed.remove(&place);
+                self.monitors.insert(place, *interval);
+            }
+            // Another role has other monitors.
+            Work::Stop { .. } | Work::Promote { .. } | Work::Demote { .. } => drop(self.monitors.remove(&place)),
+            _ => {}
+        }
         if (matches!(work, Work::Fence { .. }) || job.is_watchdog_reset())
             && is_done
             && (self.online.contains(node) || self.is_remote(node) && !self.damage.nodes.contains(node))
         {
             self.switch_off(node);
-            self.returning.insert((now.monotonic_ms + BOOT_MS, node.to_owned()));
+            if self.keeps_fenced_nodes_off {
+                self.damage.nodes.insert(node.to_owned());
+            } else {
+                self.returning.insert((now.monotonic_ms + BOOT_MS, node.to_owned()));
+            }
             self.report_members(now);
         }
     }
