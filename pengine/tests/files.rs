@@ -201,3 +201,22 @@ fn two_nodes_with_a_quorum_device_do_not_fence_each_other() {
     assert_says(&["check", "report-with-quorum-device"], 0, &["nothing found"]);
     assert_says(&["explain", "report-with-quorum-device"], 0, &["The cluster has no problems"]);
 }
+
+#[test]
+fn an_audit_says_how_votes_are_counted() {
+    let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/files/report-with-quorum-device/oak");
+    let nodes = |votes| {
+        format!("nodelist {{\nnode {{\nname: oak\nnodeid: 1\nquorum_votes: {votes}\n}}\nnode {{\nname: elm\nnodeid: 2\n}}\n}}\n")
+    };
+    for (quorum, votes, words) in [
+        ("", 2, "Quorum requires 2 of the 3 votes. Of these, oak has 2."),
+        ("auto_tie_breaker: 1", 1, "2 of the 2 votes, or half of them with oak"),
+    ] {
+        let report = tempfile::tempdir().unwrap();
+        std::fs::copy(sample.join("cib.xml"), report.path().join("cib.xml")).unwrap();
+        let text = format!("\u{feff}{}quorum {{\nprovider: corosync_votequorum\n{quorum}\n}}\n", nodes(votes));
+        let utf16 = Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes));
+        std::fs::write(report.path().join("corosync.conf"), utf16).unwrap();
+        assert_says(&["audit", report.path().to_str().unwrap()], 1, &[words]);
+    }
+}

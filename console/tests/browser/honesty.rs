@@ -3,7 +3,8 @@
 use pengine_testing::browser::steps::{add_line, confirm, running, send};
 use pengine_testing::browser::{Page, with_browser};
 
-use super::practice::Practice;
+use super::forms::shell_at;
+use super::practice::{Practice, press_for};
 
 const CLUSTER: &str = "node n1\nnode n2\nnode n3
     primitive power stonith:fence_x pcmk_host_list=n1,n2,n3,far
@@ -12,6 +13,7 @@ const CLUSTER: &str = "node n1\nnode n2\nnode n3
     location app-far app rule -inf: #uname ne far
     primitive strict Dummy op monitor interval=30s on-fail=stop
     primitive unwatched Dummy
+    primitive twice Dummy op monitor interval=5s on-fail=ignore op monitor interval=20s
     primitive web Dummy op monitor interval=20s
     primitive db Stateful op monitor interval=10s role=Promoted on-fail=fence op monitor interval=11s role=Unpromoted
     clone dbs db meta promotable=true
@@ -38,6 +40,7 @@ fn what_if_fails_a_resource_through_its_own_monitor() {
             ("node:far=fails", "far is fenced"),
             ("service=strict", "strict stops, and stays down"),
             ("service=unwatched", "for healthy, and not recover it"),
+            ("service=twice", "twice restarts"),
             ("service=db", "n2 is fenced"),
             ("service=db+on+n1", "db restarts on n1"),
             ("service=web+on+n1", "'web' doesn't run on n1"),
@@ -115,5 +118,43 @@ fn a_recipe_refuses_a_harmful_mount() {
             send(page, &[("id", "shop"), ("ip", "192.0.2.11"), (field, value)]).await;
             page.shows(words).await;
         }
+    });
+}
+
+#[test]
+fn an_outage_that_ends_with_the_return_of_a_node_has_its_length() {
+    in_practice(async |page, practice| {
+        shell_at(&practice.socket(), "pengine configure location only-n3 web rule -inf: '#uname' ne n3 --wait");
+        press_for(page, "Cut the power: n3").await;
+        page.shows("web is down.").await;
+        press_for(page, "Switch it on: n3").await;
+        page.has(&running("web", "n3")).await;
+        let history = shell_at(&practice.socket(), "pengine resource start web --wait; pengine history 2>&1");
+        assert!(!history.contains("warning"), "{history}");
+        assert!(history.contains("Recovery: ") && history.contains("web was back on n3"), "{history}");
+    });
+}
+
+#[test]
+fn nobody_restarts_an_unmanaged_resource() {
+    in_practice(async |page, practice| {
+        shell_at(&practice.socket(), "pengine resource unmanage web --wait");
+        practice.open(page, "/practice").await;
+        page.select("//option[.='web on n3']").await;
+        page.press("Crash it once").await;
+        page.shows("web is down.").await;
+        practice.open(page, "/service/web").await;
+        page.has("//*[@id='why'][contains(., 'The monitor of web failed')][not(contains(., 'on-fail=restart'))]").await;
+    });
+}
+
+#[test]
+fn a_remote_node_that_is_fenced_for_its_connection_comes_back() {
+    in_practice(async |page, practice| {
+        practice.open(page, "/practice").await;
+        page.select("//option[starts-with(., 'far on ')]").await;
+        page.press("Crash it once").await;
+        page.shows("far was fenced").await;
+        page.has(&running("app", "far")).await;
     });
 }

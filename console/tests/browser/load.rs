@@ -21,6 +21,7 @@ fn a_node_that_returns_is_filled_on_request() {
         page.fill("most_moves", "1.0").await;
         page.press("Rebalance …").await;
         page.shows("pengine resource rebalance --max-moves 1").await;
+        page.shows("the cluster has chosen another node than dave for it").await;
         confirm(page).await;
         page.has(&running("x", "erin")).await;
     });

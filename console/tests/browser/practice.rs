@@ -34,7 +34,7 @@ impl Practice {
     }
 
     /// The socket of its cluster.
-    fn socket(&self) -> std::path::PathBuf {
+    pub fn socket(&self) -> std::path::PathBuf {
         let mut entries = std::fs::read_dir(self.folder.path()).unwrap().map(|entry| entry.unwrap().path());
         entries.find(|path| path.is_dir()).unwrap().join("practice")
     }
@@ -58,7 +58,7 @@ impl Practice {
     }
 }
 
-async fn press_for(page: &Page, label: &str) {
+pub async fn press_for(page: &Page, label: &str) {
     page.press("Break something").await;
     page.follow(&format!("//button[@aria-label='{label}']")).await;
     page.has("//table[contains(@class, 'board')]").await;

@@ -71,8 +71,7 @@ impl Practice {
         records.keep(&mut cluster);
         let ((sender, orders), (damage, receiver)) = (mpsc::unbounded_channel(), watch::channel(Damage::default()));
         let controls = Controls { socket, inputs: records.inputs(), orders: sender, damage: receiver };
-        let server =
-            server.with_store(records.configurations()).with_only_archive(cluster.local_node().to_owned(), records.inputs());
+        let server = server.with_store(records.configurations()).with_only_archive(cluster.nodes(), records.inputs());
         Ok(Self { cluster, past_ms, server, records, controls, orders, damage })
     }
 

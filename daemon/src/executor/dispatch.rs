@@ -61,7 +61,7 @@ impl Context {
         let record = lasting.unwrap_or_else(|| call_record::new_path(&self.records));
         program.environment.insert(call_record::VARIABLE.to_owned(), record.into());
         let is_check = match call.action.as_str() {
-            "monitor" | "status" | "list" => true,
+            "monitor" | "status" | "list" | "validate-all" => true,
             "start" => call.agent.class == AgentClass::Stonith,
             _ => false,
         };

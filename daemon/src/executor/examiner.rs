@@ -1,17 +1,18 @@
 //! Looks whether this node could start a resource, without starting anything (NODE-98).
 
-use std::sync::{Arc, Mutex, PoisonError};
+use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::time::Duration;
 
 use pengine::agent::PathKind;
 use pengine::readiness::{Check, Finding, Gap, GapKind, Sight};
 use pengine_controller::core::{Agent, AgentCall, AgentClass, CallEnd, CallId};
 use pengine_host::agents::unit_name;
-use tokio::sync::watch;
 use tokio::time::timeout;
 
 use super::call_limits::CallLimits;
 use super::outcome::CallOutcome;
+use super::process::Program;
 use super::service_files::{self, Task, Wanted, out_of_sight};
 use super::systemd::UnitNeeds;
 use super::{Context, ocf, secrets};
@@ -19,29 +20,10 @@ use super::{Context, ocf, secrets};
 const VALIDATE: &str = "validate-all";
 /// How long a look or a validation may take.
 const PATIENCE: Duration = Duration::from_secs(20);
-
-/// Counts the calls that are no recurring monitors. The checks make way for all of them.
-#[derive(Debug, Default)]
-pub(super) struct Operations {
-    count: Mutex<usize>,
-    are_any: watch::Sender<bool>,
-}
-
-impl Operations {
-    pub(super) fn begin(&self) {
-        self.change(|count| count + 1);
-    }
-
-    pub(super) fn end(&self) {
-        self.change(|count| count - 1);
-    }
-
-    fn change(&self, change: fn(usize) -> usize) {
-        let mut count = self.count.lock().unwrap_or_else(PoisonError::into_inner);
-        *count = change(*count);
-        self.are_any.send_replace(*count > 0);
-    }
-}
+/// The same for a validation where the resource runs. Its monitor has to wait meanwhile.
+const PATIENCE_BESIDE_SERVICE: Duration = Duration::from_secs(5);
+/// How long a validation may take to end when it is asked to. A start of its resource waits for that.
+const GRACE: Duration = Duration::from_secs(2);
 
 /// Carries out checks. Each of its answers is none if this node can't tell at the moment.
 #[derive(Debug)]
@@ -50,7 +32,12 @@ pub(crate) struct Examiner(pub(super) Arc<Context>);
 impl Examiner {
     /// Whether the node has more urgent work.
     pub(crate) fn is_busy(&self) -> bool {
-        *self.0.operations.are_any.borrow()
+        *self.0.precedence.busy().borrow()
+    }
+
+    /// The resources that were probed here since the last call. People do that after a repair.
+    pub(crate) fn take_probed(&self) -> BTreeSet<String> {
+        self.0.precedence.take_probed()
     }
 
     /// Looks for the agent, the secrets, the unit and the paths. That runs no program.
@@ -78,10 +65,22 @@ impl Examiner {
         } else {
             UnitNeeds { paths: check.paths().map(|(kind, path)| (kind, path.to_owned())).collect(), ..UnitNeeds::default() }
         };
+        if let Some(gap) = self.missing_program(check.usual_programs()).await {
+            return Some(Finding::Failed(gap));
+        }
         Some(match self.look_for_paths(needs, &check.sight).await? {
             Finding::Failed(Gap { kind, detail }) => Finding::Failed(Gap::new(kind, secrets::one_line(&detail, &secrets))),
             other => other,
         })
+    }
+
+    /// A gap if a program is at none of the places where its agent looks.
+    async fn missing_program(&self, places: &[&str]) -> Option<Gap> {
+        let first = places.first()?;
+        let tasks = places.iter().map(|&path| Task { path: path.into(), wanted: Wanted::Presence }).collect();
+        let findings = self.0.files.visit().into_findings(tasks).await;
+        let missing = findings.iter().filter(|(_, finding)| matches!(finding, service_files::Finding::Missing(_)));
+        (missing.count() == places.len()).then(|| Gap::new(GapKind::Program, *first))
     }
 
     async fn look_for_paths(
@@ -127,17 +126,21 @@ impl Examiner {
         let secrets = context.secrets.beside(secrets::reveal(&context.settings, &mut call, Some(&metadata)).ok()?);
         // At this level the agent examines the node, and not only the parameters.
         call.parameters.insert("OCF_CHECK_LEVEL".to_owned(), "10".to_owned());
-        if self.is_busy() {
-            return None;
-        }
-        let limits = CallLimits::new(PATIENCE, context.operations.are_any.subscribe());
-        let result = ocf::program(&context.settings, &call, VALIDATE, &file).run(&limits).await;
+        let turn = async {
+            context.leftovers.wait_for(&call.resource).await;
+            context.precedence.turn_of_validation(&call.resource).await
+        };
+        let _turn = timeout(PATIENCE_BESIDE_SERVICE, turn).await.ok().filter(|_| !self.is_busy())?;
+        let limits = CallLimits::new(if check.is_spare { PATIENCE } else { PATIENCE_BESIDE_SERVICE }, context.precedence.busy());
+        let program = Program { grace: GRACE, ..ocf::program(&context.settings, &call, VALIDATE, &file) };
+        // The runner keeps a record, so that the next daemon finds the agent after a crash.
+        let result = context.run_program(&call, program, &limits).await;
         let outcome = CallOutcome::of_program(result, &secrets, |status, _| status);
         match outcome.end {
             CallEnd::Exited => Some(check.validation(outcome.exit_status, &outcome.reason)),
             CallEnd::NotInstalled => Some(Finding::Failed(Gap::new(GapKind::Agent, check.agent.to_string()))),
-            CallEnd::TimedOut => Some(Finding::Inconclusive),
-            CallEnd::Cancelled | CallEnd::Error => None,
+            CallEnd::Error => Some(Finding::Inconclusive),
+            CallEnd::Cancelled | CallEnd::TimedOut => None,
         }
     }
 }
@@ -145,7 +148,8 @@ impl Examiner {
 fn call_for(check: &Check) -> Option<AgentCall> {
     let agent = &check.agent;
     Some(AgentCall {
-        id: CallId(0),
+        // The memo must not take it for one of the node's calls.
+        id: CallId(u64::MAX),
         resource: check.resource.clone(),
         agent: Agent {
             class: AgentClass::from_name(agent.class.as_str())?,

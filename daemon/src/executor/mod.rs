@@ -30,6 +30,7 @@ mod metadata;
 mod ocf;
 mod outcome;
 mod own_agents;
+mod precedence;
 mod process;
 mod process_info;
 mod process_tree;
@@ -69,7 +70,6 @@ use self::earlier_calls::Leftovers;
 use self::evidence::Collector;
 pub(crate) use self::evidence::Sharing;
 pub(crate) use self::examiner::Examiner;
-use self::examiner::Operations;
 use self::exits::Exits;
 use self::known_secrets::KnownSecrets;
 pub(crate) use self::launch::running_program;
@@ -79,6 +79,7 @@ use self::memo_store::{MemoStore, REFRESH_INTERVAL};
 pub(crate) use self::memo_store::{forget_memo, running_memo};
 use self::metadata::MetadataCache;
 pub use self::own_agents::write_own_agents;
+use self::precedence::Precedence;
 use self::runner::Runner;
 pub(crate) use self::runner::{ARGUMENT as RUNNER_ARGUMENT, serve as run_agents};
 use self::service_files::ServiceFiles;
@@ -118,7 +119,7 @@ struct Context {
     /// Not set if nobody keeps the evidence on failures.
     evidence: OnceLock<Arc<Collector>>,
     limits: ConcurrencyLimits,
-    operations: Operations,
+    precedence: Precedence,
     metadata: MetadataCache,
     systemd: Systemd,
     /// The fence devices that were started.
@@ -186,7 +187,7 @@ impl Executor {
             runner,
             memos,
             limits: ConcurrencyLimits::new(settings.most_at_once),
-            operations: Operations::default(),
+            precedence: Precedence::default(),
             metadata: MetadataCache::default(),
             systemd: Systemd::new(settings.bus.clone(), settings.unit_additions.clone()),
             devices: Mutex::default(),
@@ -232,15 +233,10 @@ impl Executor {
         let context = Arc::clone(&self.context);
         context.exits.before(&call);
         systemd::boot::guard(&context, &call);
-        let is_operation = call.interval_ms == 0;
-        if is_operation {
-            context.operations.begin();
-        }
+        context.precedence.begin(&call);
         tokio::spawn(async move {
             let result = context.handle(&call, cancelled).await;
-            if is_operation {
-                context.operations.end();
-            }
+            context.precedence.end(&call);
             context.exits.after(&context, &call, &result);
             tracing::debug!(resource = call.resource, action = call.action, ?result, "call ended");
             context.inbox.send(Input::CallEnded(call.id, result)).await;
@@ -288,6 +284,7 @@ impl Executor {
 
     /// Waits for the end of all calls.
     pub async fn close(self) {
+        self.context.precedence.close().await;
         for cancel in self.cancels.values() {
             cancel.closed().await;
         }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use pengine::agent::SecretValues;
 use pengine_controller::core::{AgentCall, AgentClass, AgentMetadata, CallEnd, Urgency};
 use pengine_node::Input;
-use tokio::sync::watch;
+use tokio::sync::{OwnedRwLockReadGuard, watch};
 use tokio::time::{sleep, timeout};
 
 use super::agent_files::AgentFile;
@@ -27,6 +27,8 @@ struct Turn {
     permit: Permit,
     file: Option<AgentFile>,
     metadata: Option<AgentMetadata>,
+    /// No check of the node calls the agent for this resource meanwhile.
+    _lock: OwnedRwLockReadGuard<()>,
 }
 
 impl Context {
@@ -89,13 +91,14 @@ impl Context {
             )));
         }
         let metadata = self.metadata_for(call, file.as_ref()).await;
+        let lock = self.precedence.turn_of_call(&call.resource).await;
         let mut permit = Permit::default();
         if !self.is_resumed(call) {
             self.leftovers.wait_for(&call.resource).await;
             let least = if self.exits.has_seen_exit(&call.resource) { Urgency::Recovery } else { Urgency::Routine };
             permit = self.limits.acquire(call, Urgency::of_call(call).max(least)).await;
         }
-        Ok(Turn { permit, file, metadata })
+        Ok(Turn { permit, file, metadata, _lock: lock })
     }
 
     /// The meta-data of a call's agent. The node gets them when they are first read.

@@ -157,6 +157,12 @@ impl Checker {
     /// Makes the checks that are due, one at a time. The looks come first, because they are quick and find the most.
     async fn check(&mut self, view: &View) {
         let (round, examiner) = (Instant::now(), &self.examiner);
+        for resource in examiner.take_probed() {
+            if let Some(Entry { look, validation, .. }) = self.entries.get_mut(&resource) {
+                look.repeat_soon();
+                validation.repeat_soon();
+            }
+        }
         let may_go_on = || !examiner.is_busy() && round.elapsed() < TICK;
         let of_looks = self.intervals(|entry| &entry.look, [LOOK_INTERVAL, TICK]);
         let of_validations = self.intervals(|entry| &entry.validation, [VALIDATION_INTERVAL, REPAIR_INTERVAL]);
@@ -167,7 +173,11 @@ impl Checker {
             }
         }
         for Entry { check, look, validation } in self.entries.values_mut() {
-            let is_wanted = if check.is_spare { look.finding == Some(Finding::Passed) } else { view.has_heard(REJECTED, check) };
+            let is_wanted = if check.is_spare {
+                look.finding == Some(Finding::Passed)
+            } else {
+                check.is_in_use && view.has_heard(REJECTED, check)
+            };
             let interval = of_validations[usize::from(gap_in(validation, check, view).is_some())];
             if check.is_validated() && is_wanted && validation.is_due(interval) && may_go_on() {
                 let began = Instant::now();
@@ -186,6 +196,11 @@ impl Checker {
             match validation.finding {
                 Some(Finding::Doubted(_)) if check.is_spare => told.extend([private_attribute(REJECTED, check)]),
                 Some(Finding::Passed) if view.has_heard(REJECTED, check) => told.extend([private_attribute(PASSED, check)]),
+                // What an earlier daemon has told stands, so that the other nodes don't withdraw their answers.
+                None if check.is_validated() => {
+                    let stands = |(name, value): &(String, String)| view.told.get(name) == Some(value);
+                    told.extend([REJECTED, PASSED].map(|result| private_attribute(result, check)).into_iter().filter(stands));
+                }
                 _ => {}
             }
             let is_open = look.finding.is_none() || check.is_validated() && validation.finding.is_none();
@@ -204,9 +219,14 @@ impl Checker {
 }
 
 fn gap_in<'s>(series: &'s Series, check: &Check, view: &View) -> Option<&'s Gap> {
+    // A rejection stands when the node that has passed is gone. That is just when it matters.
+    let is_confirmed = |gap: &Gap| {
+        view.has_heard(PASSED, check)
+            || view.gaps.get(&check.attribute()).is_some_and(|record| check.is_record_of(record, gap.kind))
+    };
     match series.finding.as_ref()? {
         Finding::Failed(gap) => Some(gap),
-        Finding::Doubted(gap) if view.has_heard(PASSED, check) => Some(gap),
+        Finding::Doubted(gap) if is_confirmed(gap) => Some(gap),
         _ => None,
     }
 }

@@ -121,8 +121,8 @@ impl Server {
 
     /// Lets clients read the inputs in this folder as those of the whole cluster. `node` is the one that answers.
     #[must_use]
-    pub fn with_only_archive(self, node: String, folder: PathBuf) -> Self {
-        self.with_inputs(Some(Arc::new(only_archive::OnlyArchive { node, folder })))
+    pub fn with_only_archive(self, nodes: Vec<String>, folder: PathBuf) -> Self {
+        self.with_inputs(Some(Arc::new(only_archive::OnlyArchive { nodes, folder })))
     }
 
     /// Tells clients where the saved inputs and the agents are.

@@ -10,20 +10,28 @@ use crate::membership::InputSource;
 
 #[derive(Debug)]
 pub(super) struct OnlyArchive {
-    pub(super) node: String,
+    /// The inputs are sent in the name of the first.
+    pub(super) nodes: Vec<String>,
     pub(super) folder: PathBuf,
 }
 
 impl InputSource for OnlyArchive {
     fn inputs(&self, since: Option<i64>, until: Option<i64>) -> Vec<NodeInputs> {
-        let (mut inputs, mut rest) = (NodeInputs::default(), Some(Selection { since, until, below: None }));
-        inputs.node.clone_from(&self.node);
+        // Any of the nodes may answer later, and the client must not miss the others.
+        let mut all = Vec::new();
+        for node in &self.nodes {
+            let mut inputs = NodeInputs::default();
+            inputs.node.clone_from(node);
+            all.push(inputs);
+        }
+        let Some(inputs) = all.first_mut() else { return all };
+        let mut rest = Some(Selection { since, until, below: None });
         while let Some(selection) = rest {
             let read = page(&self.folder, selection).inspect_err(|error| warn!("the saved inputs can't be read: {error}"));
             let Ok(page) = read else { return Vec::new() };
             inputs.files.extend(page.files);
             rest = page.rest;
         }
-        vec![inputs]
+        all
     }
 }

@@ -205,7 +205,7 @@ async fn only_writers_get_the_passwords_in_the_inputs_of_other_nodes() {
     let mut archive = crate::disk::Archive::open(state.path(), 1).unwrap();
     archive.keep(1, CIB).unwrap();
     for (access, password) in [(Access::Write, "hunter2"), (Access::Read, "******")] {
-        let others = only_archive::OnlyArchive { node: "bob".to_owned(), folder: archive.folder().to_owned() };
+        let others = only_archive::OnlyArchive { nodes: vec!["bob".to_owned()], folder: archive.folder().to_owned() };
         let mut peer = Peer::with_inputs(access, Some(Arc::new(others)));
         peer.say("{\"request\":\"inputs-of-others\"}\n").await;
         let line = peer.line().await;

@@ -117,7 +117,9 @@ impl Situation {
     /// The corosync.conf of a report, with what is wrong in it.
     pub fn flaws_of_corosync(&self) -> Option<(PathBuf, Vec<String>)> {
         let (path, text) = self.source.report().and_then(report_files::corosync_conf)?;
-        Some((path, corosync_conf::Section::parse(&text).map_or_else(|error| vec![error.to_string()], |conf| conf.flaws())))
+        let mut flaws = corosync_conf::Section::parse(&text).map_or_else(|error| vec![error.to_string()], |conf| conf.flaws());
+        flaws.extend(corosync_conf::rejected_packets(self.logs()));
+        Some((path, flaws))
     }
 }
 

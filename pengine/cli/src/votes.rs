@@ -26,6 +26,7 @@ pub(super) fn note_votes(source: &Source, cib: &mut Cib, given: Premises) -> Pre
         }
     };
     if let Some(counting) = counting_in(report, &conf) {
+        let counting = if conf.has_quorum_flag("last_man_standing") { counting.for_last_men_in(cib) } else { counting };
         print_note(format_args!("counting votes as configured in {}", path.display()));
         counting.note_in(cib);
     }

@@ -14,6 +14,9 @@ const TAKES: Duration = Duration::from_millis(400);
 /// How long a probe or a monitor takes.
 const LOOK: Duration = Duration::from_millis(5);
 
+/// What the monitor of a crashed instance says. A later probe finds nothing of it.
+const CRASHED: &str = "it has crashed";
+
 /// An instance and its node.
 pub type Place = (String, String);
 
@@ -54,6 +57,9 @@ impl Agents {
         let place = place_of(job);
         self.follow_machines(job, &place);
         let is_probe = matches!(job.work(), Work::Monitor { interval: None, .. });
+        if is_probe && self.active.get(&place) == Some(&Outcome::failed(CRASHED)) {
+            self.active.remove(&place);
+        }
         let found = self.active.get(&place).cloned();
         let activity = found.as_ref().map_or(Activity::Stopped, |found| activity_of(found).unwrap_or(Activity::Running));
         let mut instance = Instance { activity, lock: self.locks.get(&place).copied().unwrap_or_default() };
@@ -210,7 +216,7 @@ impl Agents {
     pub fn break_instance(&mut self, primitive: &str, node: &str) -> Option<Place> {
         let (place, _) = self.instances(base_name(primitive)).find(|((_, own), _)| own == node)?;
         let place = place.clone();
-        self.set(place.clone(), Outcome::failed("it has crashed"));
+        self.set(place.clone(), Outcome::failed(CRASHED));
         Some(place)
     }
 

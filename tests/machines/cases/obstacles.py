@@ -89,7 +89,10 @@ def add_services(site):
     both_online(site)
     site.run("alice", "pengine configure primitive shop systemd:shop")
     site.run("alice", "pengine configure primitive backup IPaddr2 ip=203.0.113.8 cidr_netmask=24 nic=storage")
-    site.run("alice", "pengine configure colocation together inf: shop backup web --wait")
+    site.run("alice", "pengine configure colocation with-shop inf: web shop")
+    site.run("alice", "pengine configure colocation with-backup inf: web backup")
+    for name in ["shop", "backup"]:
+        site.run("alice", f"pengine configure location {name}-at-home {name} 100: alice --wait")
 
 
 def says(site, name, command, words):

@@ -42,7 +42,6 @@ pub enum PracticeError {
 #[derive(Debug)]
 pub struct PracticeCluster {
     controller: Controller,
-    local_node: String,
     agents: Agents,
     /// Running jobs by the time of their end, in milliseconds.
     running: BTreeMap<(u64, JobId), Job>,
@@ -99,7 +98,6 @@ impl PracticeCluster {
                 &Vec::from_iter(members.iter().map(|&(name, _)| name)),
                 time(now),
             )?,
-            local_node: name.to_owned(),
             agents: Agents::default(),
             running: BTreeMap::new(),
             online: members.iter().map(|(name, _)| (*name).to_owned()).collect(),
@@ -190,9 +188,9 @@ impl PracticeCluster {
         skipped_ms
     }
 
-    /// The node in whose name the cluster answers.
-    pub(crate) fn local_node(&self) -> &str {
-        &self.local_node
+    /// The cluster nodes that are online.
+    pub(crate) fn nodes(&self) -> Vec<String> {
+        self.online.iter().cloned().collect()
     }
 
     pub(crate) fn metrics(&self) -> String {
@@ -304,12 +302,22 @@ impl PracticeCluster {
             self.report_members(now);
         }
         while let Some(job) = self.controller.poll_job() {
-            // If a monitor on a dead remote node ended at once, it would fail before the connection does.
-            let is_unanswered = matches!(job.work(), Work::Monitor { .. }) && self.agents.is_unreachable(&job);
-            let takes_ms = u64::try_from(if is_unanswered { job.timeout() } else { duration(&job) }.as_millis()).unwrap_or(0);
+            let takes_ms = u64::try_from(self.duration_of(&job).as_millis()).unwrap_or(0);
             self.running.insert((now.monotonic_ms + takes_ms, job.id()), job);
         }
         self.record_configuration();
+    }
+
+    fn duration_of(&self, job: &Job) -> Duration {
+        match job.work() {
+            // If a monitor on a dead remote node ended at once, it would fail before the connection does.
+            Work::Monitor { .. } if self.agents.is_unreachable(job) => job.timeout(),
+            // A connection keeps trying while its node boots.
+            Work::Start { resource, .. } if self.returning.iter().any(|(_, node)| **node == **resource) => {
+                Duration::from_millis(BOOT_MS) + duration(job)
+            }
+            _ => duration(job),
+        }
     }
 
     fn end(&mut self, now: Now, job: &Job, outcome: Outcome) {
@@ -380,5 +388,7 @@ impl PracticeCluster {
     }
 }
 
+#[cfg(test)]
+mod client_tests;
 #[cfg(test)]
 mod tests;

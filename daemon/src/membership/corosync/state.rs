@@ -39,7 +39,7 @@ impl StateReader {
             None => self.listed.insert(nodes::read(&self.map)?),
         };
         let info = votequorum::get_info(&self.votequorum, self.id.0.into())?;
-        let votes: Vec<u32> = listed.iter().map(|node| node.votes).collect();
+        let votes: Vec<u32> = listed.iter().map(|node| present_votes(&self.votequorum, node)).collect::<Result<_, _>>()?;
         let node_list = NodeList { nodes: nodes::names_by_id(listed), has_majority_quorum: votes::takes_majority(&info, &votes) };
         // A device that isn't registered here may still delay the other nodes.
         let has_device = info.flags.contains(NodeInfoFlags::VOTEQUORUM_INFO_QDEVICE_REGISTERED)
@@ -51,7 +51,7 @@ impl StateReader {
             consensus_ms: map::number(&self.map, "runtime.config.totem.consensus")?.unwrap_or(defaults.consensus_ms),
             device_sync_ms: has_device.then_some(sync_ms),
             has_exclusive_quorum: votes::is_exclusive(&info, &votes),
-            counting: Some(counting(&self.map, &info, listed, has_device.then_some(sync_ms))?),
+            counting: Some(counting(&self.map, &info, listed, &votes, has_device.then_some(sync_ms))?),
             cluster_name: map::text(&self.map, "totem.cluster_name")?,
             ..defaults
         };
@@ -59,8 +59,25 @@ impl StateReader {
     }
 }
 
+/// `corosync-quorumtool` can give a node other votes than the file does.
+fn present_votes(handle: &votequorum::Handle, node: &ListedNode) -> Result<u32, CsError> {
+    let Some(id) = node.id else { return Ok(node.votes) };
+    match votequorum::get_info(handle, id.0.into()) {
+        Ok(info) => Ok(info.node_votes),
+        // Corosync has not seen that node yet.
+        Err(CsError::CsErrNotExist) => Ok(node.votes),
+        Err(error) => Err(error),
+    }
+}
+
 /// How votes are counted on this node. `sync_ms` is that of its quorum device.
-fn counting(map: &cmap::Handle, info: &NodeInfo, listed: &[ListedNode], sync_ms: Option<u64>) -> Result<Counting, CsError> {
+fn counting(
+    map: &cmap::Handle,
+    info: &NodeInfo,
+    listed: &[ListedNode],
+    votes: &[u32],
+    sync_ms: Option<u64>,
+) -> Result<Counting, CsError> {
     let state =
         if info.flags.contains(NodeInfoFlags::VOTEQUORUM_INFO_QDEVICE_CAST_VOTE | NodeInfoFlags::VOTEQUORUM_INFO_QDEVICE_ALIVE) {
             DeviceState::Voting
@@ -75,11 +92,11 @@ fn counting(map: &cmap::Handle, info: &NodeInfo, listed: &[ListedNode], sync_ms:
     let ids = listed.iter().filter_map(|node| Some(node.id?.0.into()));
     let tie_breaker = Counting::tie_breaker_among(ids, map::text(map, "quorum.auto_tie_breaker_node")?.as_deref())
         .filter(|_| info.flags.contains(NodeInfoFlags::VOTEQUORUM_INFO_AUTO_TIE_BREAKER));
-    let unequal = listed.iter().filter(|node| node.votes != 1);
+    let unequal = listed.iter().zip(votes).filter(|&(_, &votes)| votes != 1);
     Ok(Counting {
         expected: info.highest_expected,
         needed: info.quorum,
-        weights: unequal.filter_map(|node| Some((node.id?.to_string(), node.votes))).collect(),
+        weights: unequal.filter_map(|(node, &votes)| Some((node.id?.to_string(), votes))).collect(),
         tie_breaker,
         device: sync_ms.map(|sync_ms| Device { votes: info.qdevice_votes.max(1), state, sync_ms }),
         // The coordinator judges the watchdogs itself (STON-12).

@@ -1,8 +1,10 @@
 //! Reads and writes corosync.conf: sections with names and values. Lines that aren't changed stay as they were read.
 
 pub(crate) mod node;
+mod rejections;
 mod votes;
 
+pub(crate) use rejections::rejected_packets;
 use std::fmt;
 
 use self::node::{MAX_LINKS, Node};

@@ -163,6 +163,13 @@ impl Failure<'_> {
         };
         let logs: Vec<_> = logs.iter().map(near).collect();
         let shift = self.zone_of(logs.iter().flat_map(|(_, lines)| lines));
+        if let Some((path, _)) = logs.iter().find(|(_, lines)| shift.is_none() && lines.iter().any(|line| !line.has_zone)) {
+            print_note(format_args!(
+                "{} may show why {} failed, but its times have no zone; 'journalctl --output=short-iso' writes a log that has one",
+                path.display(),
+                self.resource
+            ));
+        }
         let is_within = |line: &Line<'_>, (since, until): (i64, i64)| {
             let time = if line.has_zone { Some(line.time) } else { shift.map(|shift| line.time - shift) };
             time.is_some_and(|time| (since..=until).contains(&time))

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use pengine::outcome::{Outcome, Tense};
 use pengine::report::document::Role;
+use pengine::report::lists::with_verb;
 use pengine::{Cib, is_of_pengined};
 use pengine_control::{
     Client, ClusterStatus, Evidence, Health, Problem, Reply, ReplyDetails, Request, RequestOptions, TransitionState,
@@ -144,6 +145,10 @@ impl StatusReport {
     /// Says in one line what is down, and whether all else is well.
     pub(crate) fn headline(&self) -> (Tone, String) {
         let (mut sentences, (tone, summary)) = (self.outage.sentences(Tense::Present), self.summary());
+        let awaited = Vec::from_iter(self.verdict.awaited_primaries(&self.outage));
+        if !awaited.is_empty() {
+            sentences.push(with_verb(&awaited, "is waiting for its promotion.", "are waiting for their promotion."));
+        }
         sentences.extend(self.verdict.caveat());
         let tone = if tone == Tone::Good && !sentences.is_empty() { Tone::Notable } else { tone };
         (tone, [sentences, vec![summary]].concat().join(" "))

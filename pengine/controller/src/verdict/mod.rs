@@ -51,6 +51,8 @@ pub struct Verdict {
     starting: BTreeSet<String>,
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     failing: BTreeSet<String>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    without_primary: BTreeSet<String>,
     #[serde(default)]
     missing_votes: MissingVotes,
 }

@@ -56,6 +56,7 @@ impl Verdict {
             without_ticket,
             ignores_quorum,
             starting,
+            without_primary,
             redundancy,
             unready,
             votes,
@@ -117,8 +118,13 @@ impl Verdict {
         absent_remotes::advise(status, unconnected, &mut issues);
         let with_own_cause = explain(cib, settings, &mut issues);
         levels::set(&mut issues, unconnected, &with_own_cause);
-        let mut verdict =
-            Self { issues: Vec::new(), starting, failing: outage::failing(status), missing_votes: outage::missing_votes(status) };
+        let mut verdict = Self {
+            issues: Vec::new(),
+            starting,
+            without_primary,
+            failing: outage::failing(status),
+            missing_votes: outage::missing_votes(status),
+        };
         verdict.extend(issues);
         (verdict, Reading { redundancy, ..reading })
     }

@@ -59,6 +59,14 @@ impl Verdict {
             self.problems().filter(|issue| matches!(issue.what, IssueKind::Failed { aftermath: Aftermath::NotPromoted, .. }));
         let unpromoted = unpromoted.map(|issue| base_name(issue.subject())).filter(|name| placed.contains(name));
         kinds.extend(unpromoted.map(|name| (name, EffectKind::NoPrimary)));
+        // While the cluster recovers a failed primary, its replicas are no use to clients.
+        let failed = BTreeSet::from_iter(status.resources.iter().filter(|found| found.failed).map(|found| base_name(&found.id)));
+        kinds.extend(
+            self.without_primary
+                .iter()
+                .filter(|name| failed.contains(name.as_str()))
+                .map(|name| (name.as_str(), EffectKind::NoPrimary)),
+        );
         let blocked = self.problems().filter(|issue| matches!(issue.what, IssueKind::BlockedPrimary { .. }));
         kinds.extend(blocked.map(|issue| (issue.subject(), EffectKind::Down)));
         kinds.extend(self.not_working().into_iter().map(|name| (name, EffectKind::Down)));
@@ -73,6 +81,25 @@ impl Verdict {
             ..Outcome::default()
         };
         outcome.ranked(groups)
+    }
+
+    /// The same, with what is only waiting for its start or promotion. That is no problem, but clients can't use it either, and the
+    /// wait may last as long as an operation hangs.
+    #[must_use]
+    pub fn outage_for_clients(&self, status: &ClusterStatus, groups: &Groups) -> Outcome {
+        let mut outage = self.outage(status, groups);
+        let known = BTreeSet::from_iter(outage.resources(EffectKind::is_outage).into_iter().map(str::to_owned));
+        let starting = self.starting.difference(&known).map(|name| Effect::new(EffectKind::Down, name));
+        let promoting = self.awaited_primaries(&outage).filter(|name| !self.starting.contains(*name));
+        let awaited = Vec::from_iter(promoting.map(|name| Effect::new(EffectKind::NoPrimary, name)).chain(starting));
+        outage.effects.extend(awaited);
+        outage
+    }
+
+    /// The primitives whose promotion is on its way, apart from those that an outage names already.
+    pub fn awaited_primaries<'v>(&'v self, outage: &Outcome) -> impl Iterator<Item = &'v str> + use<'v> {
+        let known = outage.resources(EffectKind::is_outage);
+        Vec::from_iter(self.without_primary.iter().map(String::as_str).filter(|name| !known.contains(name))).into_iter()
     }
 
     /// The primitives that should run, and that run nowhere or have failed everywhere.

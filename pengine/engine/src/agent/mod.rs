@@ -40,7 +40,7 @@ pub use needs::needs_all_nodes_at_start;
 pub(crate) use needs::{Need, has_need, known_as};
 pub use parse::MetadataError;
 pub use paths::{PathKind, mount_point_of_unit};
-pub(crate) use paths::{needed_path, provided_path, usual_configurations};
+pub(crate) use paths::{needed_path, provided_path, usual_configurations, usual_programs};
 pub use secret::{HIDDEN_VALUE, MaskedValue, STORED_SECRET, SecretNames, SecretValues, SourceText};
 pub(crate) use secret::{NUMBERED_MASK, SHORTEST_SEARCHED, is_parameter, masked, places_of, readings, set_all};
 #[cfg(feature = "check")]

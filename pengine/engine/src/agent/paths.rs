@@ -24,6 +24,12 @@ const USUAL_CONFIGURATIONS: [(&[&str], &str); 4] = [
     (&["haproxy"], "/etc/haproxy/haproxy.cfg"),
 ];
 
+/// Where well-known agents look for their program if no parameter names it. `validate-all` would tell, but often may not be called.
+const USUAL_PROGRAMS: [(&str, &[&str]); 2] = [
+    ("nginx", &["/usr/sbin/nginx", "/usr/local/sbin/nginx"]),
+    ("apache", &["/usr/sbin/apache2", "/usr/sbin/httpd", "/usr/sbin/httpd2", "/usr/sbin/apache", "/opt/IBMHTTPServer/bin/httpd"]),
+];
+
 /// What an agent finds at a path.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[allow(missing_docs)]
@@ -50,6 +56,12 @@ pub(crate) fn needed_path(agent: &AgentName, parameter: &str) -> Option<PathKind
 pub(crate) fn usual_configurations(agent: &AgentName) -> impl Iterator<Item = &'static str> {
     let name = agent.type_name.trim_end_matches(".service");
     USUAL_CONFIGURATIONS.into_iter().filter(move |(agents, _)| agents.contains(&name)).map(|(_, path)| path)
+}
+
+/// Where the program of a service is on the common distributions.
+pub(crate) fn usual_programs(agent: &AgentName) -> &'static [&'static str] {
+    let is_stock = agent.class == AgentClass::Ocf && agent.provider.as_deref() == Some("heartbeat");
+    USUAL_PROGRAMS.iter().find(|(name, _)| is_stock && *name == agent.type_name).map_or(&[], |(_, places)| places)
 }
 
 /// The path below which files appear when a resource starts.

@@ -29,6 +29,10 @@ pub fn why_it_leaves(cluster: &Cluster, resource: ResourceId, node: NodeId) -> O
     if let Some(ban) = locations.into_iter().find(|location| location.role.is_none() && bans(&location.nodes)) {
         return match ban.is_health {
             true => note("node_health", format!("the health of {name} is bad")),
+            // The cluster has made this ban itself, so nobody would find it in the configuration.
+            false if ban.precaution.is_some() => {
+                note("location", format!("the cluster has chosen another node than {name} for it"))
+            }
             false => note("location", format!("the constraint {} keeps it off {name}", ban.id)),
         };
     }

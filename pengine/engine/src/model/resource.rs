@@ -130,6 +130,8 @@ pub struct Op {
     pub enabled: bool,
     /// The value of the attribute `role`.
     pub role: Option<String>,
+    /// The element says `on-fail="ignore"`.
+    pub is_ignored: bool,
     /// Another operation has the same name and interval. Neither of them recurs (CIB-126).
     pub duplicate: bool,
     /// The `op` element.

@@ -105,10 +105,14 @@ fn effect_sentences(mut effects: Vec<&Effect>, tense: Tense) -> Vec<String> {
             .partition(|effect| effect.kind == EffectKind::Move && has_same_nodes(effect, switch) && effect.downtime_s.is_none());
         followers.retain(|follower| follower.name != switch.name);
     }
+    // A start that ends an outage has its length, so it can't share a clause with the start of a further instance.
+    let ends_outage = |effect: &Effect| effect.kind == EffectKind::Start && effect.downtime_s.is_some();
+    for of_kind in effects.chunk_by_mut(|one, next| one.kind == next.kind) {
+        of_kind.sort_by_key(|effect| !ends_outage(effect));
+    }
+    let class = |effect: &Effect| (effect.kind, effect.is_old, effect.interruptions, ends_outage(effect));
     let mut sentences = Vec::new();
-    for of_kind in
-        effects.chunk_by(|one, next| (one.kind, one.is_old, one.interruptions) == (next.kind, next.is_old, next.interruptions))
-    {
+    for of_kind in effects.chunk_by(|one, next| class(one) == class(next)) {
         let mut sorted = of_kind.to_vec();
         sorted.sort_by_key(|&effect| (&effect.from, &effect.to));
         let by_place: Vec<&[&Effect]> = sorted.chunk_by(|one, next| has_same_nodes(one, next)).collect();

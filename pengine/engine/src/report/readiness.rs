@@ -47,7 +47,14 @@ impl Unready {
                 format!("correct that on {node}; 'crm_resource --resource {resource} --validate' there repeats the check")
             }
         };
+        // An agent is called less often than files are looked for.
+        let is_of_agent = matches!(kind, GapKind::Software | GapKind::Rejected);
+        let again = if is_of_agent {
+            format!(". Then run '{}'", pengine_command(&["resource", "refresh", resource]))
+        } else {
+            String::new()
+        };
         let ban = pengine_command(&["configure", "location", &format!("{resource}-not-on-{node}"), resource, "-inf:", node]);
-        format!("{repair}. If {resource} is not meant to run there: {ban}")
+        format!("{repair}{again}. If {resource} is not meant to run there: {ban}")
     }
 }

@@ -89,7 +89,11 @@ impl VoteTrouble {
 
 impl Tally {
     fn sum(&self) -> String {
-        format!("it has {} of {} votes, and needs {}", self.present, self.expected, self.needed)
+        let sum = format!("it has {} of {} votes, and needs {}", self.present, self.expected, self.needed);
+        match &self.tie_breaker {
+            Some(node) => format!("{sum}; half of them are enough only with {node} (auto_tie_breaker)"),
+            None => sum,
+        }
     }
 
     fn absence(&self) -> Option<String> {

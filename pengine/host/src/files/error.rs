@@ -30,6 +30,9 @@ pub enum ReadError {
         /// What the unpacker says.
         error: io::Error,
     },
+    /// What comes of unpacking it is packed again.
+    #[error("this is packed twice, the first time with {0}; unpack it once")]
+    PackedTwice(Packing),
     /// The file is an archive.
     #[error("this is a {0} archive; unpack it, and name the CIB that was in it")]
     Archive(&'static str),

@@ -98,6 +98,9 @@ pub fn text(bytes: &[u8]) -> Result<String, ReadError> {
 pub(crate) fn text_with(bytes: &[u8], unpack: impl FnOnce(Packing) -> Result<Vec<u8>, ReadError>) -> Result<String, ReadError> {
     let unpacked = Packing::of_content(bytes).map(unpack).transpose()?;
     let bytes = unpacked.as_deref().unwrap_or(bytes);
+    if let Some(inner) = unpacked.as_deref().and_then(Packing::of_content) {
+        return Err(ReadError::PackedTwice(inner));
+    }
     if let Some(name) = packing::archive(bytes) {
         return Err(ReadError::Archive(name));
     }

@@ -22,7 +22,7 @@ pub(super) const LARGEST_MIB: usize = 500;
 const XZ_MEMORY_KIB: u32 = 130 << 10;
 
 /// Archives that people take for a CIB: how they begin, and their names. A tar archive has its mark further inside.
-const ARCHIVES: [(&[u8], &str); 2] = [(b"PK\x03\x04", "ZIP"), (b"7z\xbc\xaf\x27\x1c", "7z")];
+const ARCHIVES: [(&[u8], &str); 3] = [(b"\x28\xb5\x2f\xfd", "zstd"), (b"PK\x03\x04", "ZIP"), (b"7z\xbc\xaf\x27\x1c", "7z")];
 pub(super) const TAR: &str = "tar";
 const TAR_MARK: (usize, &[u8]) = (257, b"ustar");
 

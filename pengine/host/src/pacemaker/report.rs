@@ -70,7 +70,8 @@ fn log_text(bytes: Vec<u8>) -> io::Result<String> {
         Some(packing) => packing.unpack_at_most(&bytes, LARGEST_INPUT_MIB).map_err(io::Error::other)?,
         None => bytes,
     };
-    Ok(String::from_utf8_lossy(&bytes).into_owned())
+    // This honours a byte order mark. A log may have stray bytes, which must not hide its other lines.
+    Ok(encoding_rs::UTF_8.decode(&bytes).0.into_owned())
 }
 
 /// The file of an input in an archive.

@@ -55,7 +55,7 @@ fn of_nodes(status: &ClusterStatus) -> [MetricFamily<'static>; 4] {
 }
 
 fn outages(status: &ClusterStatus, verdict: &Verdict) -> MetricFamily<'static> {
-    let outage = verdict.outage(status, &Groups::default());
+    let outage = verdict.outage_for_clients(status, &Groups::default());
     let down = outage.resources(EffectKind::is_outage);
     let all: BTreeSet<&str> = status.resources.iter().map(|found| base_name(&found.id)).chain(down.iter().copied()).collect();
     let help = "Whether a resource that should run is down, has no primary, or was only active on lost nodes.";

@@ -7,7 +7,7 @@ use pengine::outcome::{Effect, EffectKind, Groups, Outcome};
 use pengine_control::{Evidence, TransitionState};
 
 use super::Overview;
-use super::troubles::{Trouble, awaited_primaries, recovering, troubles};
+use super::troubles::{Trouble, recovering, troubles};
 use crate::verdict::pending_word;
 
 /// What is wrong with a cluster at one moment.
@@ -48,11 +48,10 @@ impl Overview<'_> {
             survey.groups = Groups::of(context.document.cib());
             survey.outage = verdict.outage(&status, &survey.groups);
             // A promotion that is under way is no problem, but a message about an incident must not pass over it.
-            let awaited = &awaited_primaries(&status) - &survey.outage.resources(EffectKind::is_outage);
-            let awaited = Vec::from_iter(awaited.into_iter().map(|name| Effect::new(EffectKind::NoPrimary, name)));
-            survey.outage.effects.splice(..0, awaited);
+            let awaited = BTreeSet::from_iter(verdict.awaited_primaries(&survey.outage));
+            survey.outage.effects.splice(..0, awaited.iter().map(|name| Effect::new(EffectKind::NoPrimary, name)));
             survey.troubles = troubles(&verdict, &reading.status.nodes);
-            survey.troubles.extend(recovering(&status));
+            survey.troubles.extend(recovering(&status, &awaited));
             let begun = status.resources.iter().filter(|found| found.pending.as_deref() == pending_word("start"));
             survey.starting =
                 begun.map(|found| base_name(&found.id).to_owned()).chain(verdict.starting().iter().cloned()).collect();

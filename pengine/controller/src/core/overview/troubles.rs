@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use pengine::base_name;
-use pengine::report::document::{NodeStatus, NodeType, Role};
+use pengine::report::document::{NodeStatus, NodeType};
 use pengine_control::{ClusterStatus, ResourceStatus, TransitionState};
 
 use crate::verdict::{Issue, IssueKind, Level, Verdict};
@@ -78,19 +78,11 @@ fn unfinished(subject: &str) -> Trouble {
 }
 
 /// The resources that a busy cluster is still working on, or that have no primary yet. That is no issue, but their users still wait.
-pub(super) fn recovering(status: &ClusterStatus) -> Vec<Trouble> {
+pub(super) fn recovering(status: &ClusterStatus, awaited: &BTreeSet<&str>) -> Vec<Trouble> {
     if status.transition.state == TransitionState::Idle {
         return Vec::new();
     }
-    (&awaited_primaries(status) | &those(status, |found| found.pending.is_some())).into_iter().map(unfinished).collect()
-}
-
-/// The resources of a busy cluster that have replicas, and no primary yet.
-pub(super) fn awaited_primaries(status: &ClusterStatus) -> BTreeSet<&str> {
-    let is_busy = status.transition.state != TransitionState::Idle;
-    let [replicas, primaries] =
-        [Role::Unpromoted, Role::Promoted].map(|role| those(status, |found| is_busy && found.role == role.as_str()));
-    &replicas - &primaries
+    (awaited | &those(status, |found| found.pending.is_some())).into_iter().map(unfinished).collect()
 }
 
 fn those(status: &ClusterStatus, is_meant: impl Fn(&ResourceStatus) -> bool) -> BTreeSet<&str> {

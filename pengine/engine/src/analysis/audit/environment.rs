@@ -10,7 +10,7 @@ use crate::analysis::careful::Policy;
 use crate::analysis::fencing::{FenceSetup, callers};
 use crate::analysis::record::StatusSection;
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
-use crate::analysis::votes::{Votes, member_states};
+use crate::analysis::votes::{Counting, Votes, member_states};
 use crate::cib::{Cib, NoQuorumPolicy, is_true};
 use crate::model::{Cluster, NodeId, Settings};
 use crate::schedule::Snapshot;
@@ -74,7 +74,8 @@ impl Environment {
                 && quorum == 1
                 && cluster.options.fencing_enabled
                 && fencing.as_ref().is_some_and(needs_watchdog);
-            assumptions.push(if needs_device { Assumption::QuorumDevice } else { Assumption::Quorum { needed: quorum, nodes } });
+            let by_number = if needs_device { Assumption::QuorumDevice } else { Assumption::Quorum { needed: quorum, nodes } };
+            assumptions.push(votes.as_ref().and_then(unequal_votes).unwrap_or(by_number));
         }
         let mut unfenced = nodes_with_attribute(cib, FAILED_FENCING);
         unfenced.retain(|node| fencing.is_some() && cluster.node_named(node).is_some_and(|node| cluster[node].unclean));
@@ -109,6 +110,13 @@ impl Environment {
         // A node without quorum that is to be fenced resets itself.
         cluster[target].online && !cluster.has_quorum || setup.can_be_fenced_by(&cluster[target].name, &callers(cluster, target))
     }
+}
+
+/// None if all nodes count alike.
+fn unequal_votes(votes: &Votes) -> Option<Assumption> {
+    let (weights, tie_breaker) = (votes.weights(), votes.tie_breaker().map(str::to_owned));
+    let &Counting { needed, expected, .. } = votes.counting();
+    (!weights.is_empty() || tie_breaker.is_some()).then_some(Assumption::Votes { needed, expected, weights, tie_breaker })
 }
 
 /// The nodes that run the whole cluster software.

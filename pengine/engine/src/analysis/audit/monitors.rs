@@ -58,7 +58,7 @@ pub(super) fn is_noticed(cluster: &Cluster, leaf: ResourceId) -> bool {
     cluster[leaf].is_connection || monitor(cluster, leaf).is_some()
 }
 
-/// The monitor that sees a failure of a running primitive first.
+/// The monitor whose failure decides what happens to a running primitive.
 pub(super) fn monitor(cluster: &Cluster, leaf: ResourceId) -> Option<&Op> {
     let role = match cluster[leaf].role {
         Role::Started if cluster.is_promotable(leaf) => Role::Unpromoted,
@@ -69,5 +69,6 @@ pub(super) fn monitor(cluster: &Cluster, leaf: ResourceId) -> Option<&Op> {
 
 fn monitor_for(cluster: &Cluster, leaf: ResourceId, role: Role) -> Option<&Op> {
     let monitors = cluster[leaf].ops.iter().filter(|op| op.task == Task::Monitor && recurs(op) && is_for_role(op, role));
-    monitors.min_by_key(|op| op.interval_ms)
+    // The cluster reacts only when one fails that it doesn't ignore.
+    monitors.min_by_key(|op| (op.is_ignored, op.interval_ms))
 }

@@ -35,6 +35,18 @@ struct GivenAttribute {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Assumption {
+    /// Quorum depends on which nodes are left, and not only on their number.
+    #[non_exhaustive]
+    Votes {
+        /// The votes that give quorum.
+        needed: u32,
+        /// All votes.
+        expected: u32,
+        /// The nodes that don't have exactly one vote, with theirs.
+        weights: Vec<(String, u32)>,
+        /// The node whose half keeps quorum after an even split.
+        tie_breaker: Option<String>,
+    },
     /// The CIB has no live state, and all nodes are online.
     NoLiveState,
     /// The agents of these services offer each node where they run for a promotion.

@@ -7,7 +7,9 @@ use super::allowed::Allowed;
 use super::gap::stamp_of;
 use super::prerequisites::Prerequisites;
 use super::{CANNOT_RUN, Gap, GapKind, active_on, first_instances};
-use crate::agent::{AgentClass, AgentName, CALLER, Need, PathKind, has_need, needed_path, provided_path, usual_configurations};
+use crate::agent::{
+    AgentClass, AgentName, CALLER, Need, PathKind, has_need, needed_path, provided_path, usual_configurations, usual_programs,
+};
 use crate::analysis::fencing::WATCHDOG_AGENT;
 use crate::cib::Cib;
 use crate::model::{Cluster, NodeId, ResourceId, Role, SchedulerState, Settings, parameters};
@@ -16,8 +18,8 @@ use crate::schedule::Snapshot;
 
 /// What is below these directories comes and goes with running programs.
 const VOLATILE: [&str; 7] = ["/run", "/var/run", "/var/lock", "/tmp", "/var/tmp", "/proc", "/sys"];
-/// What is below these directories comes from packages, and no resource mounts it.
-const OF_THE_SYSTEM: [&str; 5] = ["/usr", "/bin", "/sbin", "/lib", "/etc"];
+/// What is below these directories comes from packages, and no resource mounts or writes it.
+const OF_THE_SYSTEM: [&str; 4] = ["/usr", "/bin", "/sbin", "/lib"];
 /// How the common agents say that a program is not installed.
 const MISSING_PROGRAM: [&str; 3] = ["couldn't find command", "binary not found", "program not found"];
 /// The exit statuses with which `validate-all` rejects a resource. Others say that the agent doesn't know the action, or has run a monitor.
@@ -34,6 +36,8 @@ pub struct Check {
     pub parameters: BTreeMap<String, String>,
     /// It doesn't run there, and the node could take it now.
     pub is_spare: bool,
+    /// The node is in use. One in standby or maintenance, or one that shuts down, calls no agent for a check.
+    pub is_in_use: bool,
     /// It is in a clone, whose instances may differ on purpose.
     pub is_cloned: bool,
     /// What can be known about its files before it starts.
@@ -99,6 +103,7 @@ pub fn checks_for(cib: &Cib, settings: &Settings, node: &str) -> Vec<Check> {
                 agent,
                 parameters: values.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),
                 is_spare: cluster[node].is_available() && !active.contains(cluster[leaf].xml_id.as_str()),
+                is_in_use: cluster[node].is_available(),
                 is_cloned: cluster[cluster.top_of(leaf)].is_clone(),
                 sight: Sight { provided: Arc::clone(&provided), prerequisite: prerequisite(leaf) },
                 stamp: stamp_of(cluster, leaf),
@@ -121,9 +126,10 @@ fn prerequisites_on(run: &SchedulerState<'_>, node: NodeId) -> impl Fn(ResourceI
     let present =
         BTreeSet::from_iter(cluster[node].running.iter().filter(|&&leaf| serves(leaf)).map(|&leaf| &cluster[leaf].xml_id));
     let absent = || cluster.resources.ids().filter(|&id| cluster[id].is_primitive() && !present.contains(&cluster[id].xml_id));
-    let all = Prerequisites::of(run);
-    let after_any = all.dependents(absent());
-    let after_unknown = all.dependents(absent().filter(|&leaf| !has_known_effect(cluster, leaf)));
+    // Without an order, nothing can rely on files that another service creates. A partner may still bring a device or an address.
+    let ordered = Prerequisites::of(run);
+    let after_unknown = ordered.dependents(absent().filter(|&leaf| !has_known_effect(cluster, leaf)));
+    let after_any = ordered.with_colocations(run).dependents(absent());
     move |leaf| match (after_unknown.contains(&leaf), after_any.contains(&leaf)) {
         (true, _) => Prerequisite::Unknown,
         (false, true) => Prerequisite::Known,
@@ -153,6 +159,12 @@ impl Check {
         gap.record(&self.stamp)
     }
 
+    /// Whether a value of that attribute is about the present parameters, and has a gap of this kind.
+    #[must_use]
+    pub fn is_record_of(&self, record: &str, kind: GapKind) -> bool {
+        Gap::of_record(record, &self.stamp).is_some_and(|gap| gap.kind == kind)
+    }
+
     /// A text that is the same on all nodes, and changes with the agent and the parameters.
     #[must_use]
     pub fn stamp(&self) -> &str {
@@ -163,6 +175,13 @@ impl Check {
     pub fn paths(&self) -> impl Iterator<Item = (PathKind, &str)> {
         let named = self.parameters.iter().filter_map(|(name, value)| Some((needed_path(&self.agent, name)?, value.as_str())));
         named.filter(|(_, path)| self.sight.reaches(path))
+    }
+
+    /// The places of which one must have the service's program, unless a parameter names it.
+    #[must_use]
+    pub fn usual_programs(&self) -> &'static [&'static str] {
+        let is_named = self.parameters.keys().any(|name| needed_path(&self.agent, name) == Some(PathKind::Program));
+        if is_named { &[] } else { usual_programs(&self.agent) }
     }
 
     /// The configuration files that should be the same on all nodes that have them.
@@ -179,9 +198,14 @@ impl Check {
     }
 
     /// Whether to call `validate-all`. The agents of clones would ask for meta-attributes that only a planned start has.
+    ///
+    /// Some agents create directories in it. Where another resource is to put a link or a file system, that would make its start fail.
     #[must_use]
     pub fn is_validated(&self) -> bool {
-        self.agent.class == AgentClass::Ocf && !self.is_cloned
+        let names_provided_path =
+            self.parameters.values().flat_map(|value| paths_in(value)).any(|path| self.sight.is_provided(path));
+        let may_do_harm = names_provided_path || self.sight.prerequisite == Prerequisite::Unknown;
+        self.agent.class == AgentClass::Ocf && !self.is_cloned && !may_do_harm
     }
 
     /// What `validate-all` has shown. A web server rejects its configuration while its address or its file system is on another node,
@@ -195,8 +219,7 @@ impl Check {
             let is_certain = paths_in(reason).all(|path| self.sight.reaches(path));
             return if is_certain { Finding::Failed(Gap::new(GapKind::Software, reason)) } else { Finding::Inconclusive };
         }
-        let texts = self.parameters.values().map(String::as_str).chain([reason]);
-        let needs_mount = texts.flat_map(paths_in).any(|path| self.sight.is_provided(path));
+        let needs_mount = paths_in(reason).any(|path| self.sight.is_provided(path));
         if REJECTIONS.contains(&exit_status) && self.sight.prerequisite == Prerequisite::Nothing && !needs_mount {
             let reason = if reason.is_empty() { format!("exit status {exit_status}") } else { reason.to_owned() };
             return Finding::Doubted(Gap::new(GapKind::Rejected, reason));

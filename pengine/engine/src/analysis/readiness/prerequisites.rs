@@ -1,6 +1,6 @@
 //! Which resources would start after others that a node doesn't have now. What they need may appear only then.
 //!
-//! Any tie counts, also an optional one: it shows that the administrator sees a connection.
+//! Any order counts, also an optional one: it shows that the administrator sees a connection.
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
@@ -35,15 +35,20 @@ impl Prerequisites {
                 }
             }
         }
-        for (_, colocation) in run.cluster.colocations.iter().filter(|(_, at)| at.explicit && !at.score.is_negative()) {
-            all.add(Point::After(colocation.primary), Point::Before(colocation.dependent));
-        }
         for ordering in run.plan.orderings.iter() {
             if let Some((first, then)) = activation(ordering.first, Point::After).zip(activation(ordering.then, Point::Before)) {
                 all.add(first, then);
             }
         }
         all
+    }
+
+    /// Also counts a resource as coming after the one that it is placed with.
+    pub(super) fn with_colocations(mut self, run: &SchedulerState<'_>) -> Self {
+        for (_, colocation) in run.cluster.colocations.iter().filter(|(_, at)| at.explicit && !at.score.is_negative()) {
+            self.add(Point::After(colocation.primary), Point::Before(colocation.dependent));
+        }
+        self
     }
 
     fn add(&mut self, first: Point, then: Point) {

@@ -67,15 +67,15 @@ fn only_paths_that_no_resource_provides_are_checked() {
     let mount = "primitive fs Filesystem params device=/dev/vg/data directory=/data\nlocation home fs 10: a\n";
     assert_eq!(paths(mount, "fs"), ["/dev/vg/data"]);
     assert_eq!(paths(&format!("{mount}primitive vg LVM-activate\nlocation l vg 10: a\norder o Optional: vg fs"), "fs"), [""; 0]);
-    let own =
-        "primitive unpack ocf:site:unpack\nprimitive app anything params binfile=/opt/app config=/etc/app\ngroup g unpack app";
-    assert_eq!(paths(&format!("{own}\nlocation home g 10: a"), "app"), ["/etc/app"]);
+    let own = "primitive unpack ocf:site:unpack\nprimitive app anything params binfile=/usr/bin/app config=/etc/app\ngroup g unpack app";
+    assert_eq!(paths(&format!("{own}\nlocation home g 10: a"), "app"), ["/usr/bin/app"]);
 }
 
 #[test]
 fn a_rejection_counts_only_if_nothing_else_has_to_start_first() {
     let cib = cluster(&format!("{SITE}\nprimitive alone IPaddr2 params nic=eth9\nlocation l alone 10: a"));
     let (web, alone) = (check(&cib, "web"), check(&cib, "alone"));
+    assert!(alone.is_validated() && !web.is_validated());
     assert_eq!(web.validation(6, "nginx -t reported a configuration error"), Finding::Inconclusive);
     assert_eq!(web.validation(5, "Setup problem: couldn't find command: /var/www/bin/tool"), Finding::Inconclusive);
     assert!(matches!(web.validation(5, "nginx binary not found!"), Finding::Failed(_)));
@@ -108,4 +108,13 @@ fn a_replica_cannot_take_over_without_its_address() {
     constraints::read(&mut run);
     let redundancy = Redundancy::all(&run).remove(0);
     assert_eq!((redundancy.nodes["b"], redundancy.successors()), (Fitness::Unready, 0));
+}
+
+/// NODE-98: only a service that starts earlier may create the files of another one.
+#[test]
+fn a_mere_partner_hides_no_path() {
+    let is_seen =
+        |tie: &str| check(&cluster(&format!("{SITE}\nprimitive shop systemd:shop\n{tie}")), "files").paths().count() == 1;
+    assert!(is_seen("colocation together inf: site shop"));
+    assert!(!is_seen("colocation together inf: site shop\norder first Mandatory: shop site"));
 }

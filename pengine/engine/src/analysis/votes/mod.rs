@@ -95,6 +95,20 @@ impl Counting {
         (*self != Self::usual(cluster_nodes(cib).count())).then(|| self.record())
     }
 
+    /// How corosync counts with `last_man_standing`, once the members of a CIB have had quorum for a while: it expects only their votes.
+    #[must_use]
+    pub fn for_last_men_in(self, cib: &Cib) -> Self {
+        let votes = Votes::with(cib, self.clone(), &BTreeMap::new());
+        let members = votes.members_in(cib);
+        let has_quorum = cib.root().attr("have-quorum").is_some_and(is_true);
+        // Corosync refuses the option beside a quorum device.
+        if !has_quorum || members.is_empty() || members.len() == votes.voters.len() || self.device.is_some() {
+            return self;
+        }
+        let expected = votes.sum(&members);
+        Self { expected, needed: expected / 2 + 1, ..self }
+    }
+
     /// Notes it for all nodes of a CIB that has no records of its own.
     pub fn note_in(&self, cib: &mut Cib) {
         if let Some(status) = cib.root().child("status").map(ElementRef::element_id) {
@@ -168,6 +182,21 @@ impl Votes {
     /// Whether the members that a CIB has now have quorum. It may be a later state of the cluster.
     pub(crate) fn give_quorum_in(&self, cib: &Cib) -> bool {
         self.suffice(&self.members_in(cib))
+    }
+
+    pub(crate) fn counting(&self) -> &Counting {
+        &self.counting
+    }
+
+    /// The nodes that don't have exactly one vote, with theirs.
+    pub(crate) fn weights(&self) -> Vec<(String, u32)> {
+        self.voters.iter().filter(|voter| voter.votes != 1).map(|voter| (voter.name.clone(), voter.votes)).collect()
+    }
+
+    /// The node whose half keeps quorum, if the votes can be split evenly.
+    pub(crate) fn tie_breaker(&self) -> Option<&str> {
+        let breaker = self.voters.iter().find(|voter| voter.breaks_ties && self.counting.expected.is_multiple_of(2));
+        breaker.map(|voter| voter.name.as_str())
     }
 
     /// How many nodes have quorum, whichever they are.

@@ -11,6 +11,7 @@ use super::{AwaitedPrimary, Circumstances, Hindrance, Restraint, Shortfall, Want
 use crate::analysis::careful::Policy;
 use crate::analysis::careful::held_primaries::held_moves;
 use crate::analysis::left_alone::LeftAlone;
+use crate::analysis::outcome::{is_disabled, needs_primary};
 use crate::analysis::readiness::Unready;
 use crate::analysis::record::Entry;
 use crate::analysis::redundancy::Redundancy;
@@ -30,6 +31,8 @@ pub struct Assessment {
     pub shortfalls: Vec<Shortfall>,
     /// The primitives that run nowhere yet, and whose start is on its way.
     pub starting: BTreeSet<String>,
+    /// The primitives that are active and should have a primary, but have no healthy one at the moment.
+    pub without_primary: BTreeSet<String>,
     /// What runs, or is promoted, more often than it may.
     pub duplicates: Vec<Duplicate>,
     /// The active primitives that the cluster doesn't manage, each with a node and the reason.
@@ -99,6 +102,7 @@ impl Assessment {
             shortfalls,
             held,
             starting: search.starting(),
+            without_primary: search.without_primary(),
             ignores_quorum: plain.run.cluster.options.no_quorum_policy == NoQuorumPolicy::Ignore,
             duplicates: search.duplicates(),
             passed_over: bans.get(&BanReason::FailedPromotion).cloned().unwrap_or_default(),
@@ -184,6 +188,20 @@ impl<'s, 'c> Search<'s, 'c> {
         let will_start = |&id: &ResourceId| is_pending(id) || self.progress.hindrance(id, Task::Start).is_none();
         let inactive = self.instances.iter().filter(|(_, instances)| instances.iter().all(is_inactive));
         inactive.filter(|(_, instances)| instances.iter().any(will_start)).map(|(&name, _)| name.to_owned()).collect()
+    }
+
+    fn without_primary(&self) -> BTreeSet<String> {
+        let (run, mut found) = (self.run, BTreeSet::new());
+        let is_promoting = |id: ResourceId| run[id].pending.as_ref().is_some_and(|pending| pending.task == Task::Promote);
+        let is_primary = |&id: &ResourceId| run[id].role == Role::Promoted && !run[id].failed && !is_promoting(id);
+        let needs_one =
+            |&id: &ResourceId| !run[id].active_on.is_empty() && needs_primary(&run.cluster, id) && !is_disabled(&run.cluster, id);
+        for (&name, instances) in &self.instances {
+            if instances.iter().any(needs_one) && !instances.iter().any(is_primary) {
+                found.insert(name.to_owned());
+            }
+        }
+        found
     }
 
     /// An unclean node where a primitive may be running. Nothing is probed on an online node after a cleanup while it waits to be

@@ -80,6 +80,15 @@ impl CibError {
             let (line, column) = open.position;
             return Self::CutOff { element: open.name.to_owned(), line, column };
         }
+        let wrong = text
+            .lines()
+            .nth((line as usize).saturating_sub(1))
+            .and_then(|row| row.chars().nth((column as usize).saturating_sub(1)));
+        if wrong == Some('\u{a0}') {
+            let message =
+                "there is a non-breaking space, as in a text that was copied from a web page; replace all of them by spaces";
+            return Self::NotXml { message: message.to_owned(), line, column };
+        }
         let message = error.to_string();
         // The parser's message ends with the position, which the error shows separately.
         let message = message.strip_suffix(&format!(" at {line}:{column}")).unwrap_or(&message).to_owned();

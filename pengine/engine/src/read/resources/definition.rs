@@ -112,6 +112,7 @@ fn read_op(op: ElementRef<'_>, element: OpElement, tasks: &mut TaskNames) -> Op 
         interval_ms: op.attr("interval").and_then(parse_interval_ms).unwrap_or(0),
         enabled: op.attr("enabled").and_then(parse_bool) != Some(false),
         role: op.attr("role").map(str::to_owned),
+        is_ignored: op.attr("on-fail").is_some_and(|response| response.eq_ignore_ascii_case("ignore")),
         duplicate: false,
         element,
     }

@@ -214,6 +214,14 @@ impl Display for Assumption {
                     "If one node fails, the other keeps quorum, because corosync.conf sets two_node or there is a quorum device."
                 )
             }
+            Self::Votes { needed, expected, weights, tie_breaker } => {
+                write!(f, "Quorum requires {needed} of the {expected} votes")?;
+                if let Some(node) = tie_breaker {
+                    write!(f, ", or half of them with {node} (auto_tie_breaker)")?;
+                }
+                let weights = Vec::from_iter(weights.iter().map(|(node, votes)| format!("{node} has {votes}")));
+                if weights.is_empty() { f.write_str(".") } else { write!(f, ". Of these, {}.", weights.join(", ")) }
+            }
             Self::Quorum { needed, nodes } => {
                 write!(f, "Quorum requires {needed} of the {nodes} nodes.")
             }

@@ -25,6 +25,14 @@ pub struct Incident {
     pub outcome: Outcome,
 }
 
+impl Incident {
+    /// Whether it brings back a resource or a primary that an earlier incident has left down.
+    pub(super) fn ends_outage(&self) -> bool {
+        let mut effects = self.outcome.effects.iter();
+        effects.any(|effect| matches!(effect.kind, EffectKind::Start | EffectKind::Promote) && effect.downtime_s.is_some())
+    }
+}
+
 /// An incident whose later decisions may still come.
 pub(super) struct OpenIncident<'m> {
     input: &'m str,

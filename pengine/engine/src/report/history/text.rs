@@ -61,12 +61,13 @@ impl Decisions {
         let (width, mut text, mut told) = (self.input_width(), String::new(), std::collections::BTreeSet::new());
         for decisions in self.transitions.chunk_by(|one, next| one.incident == next.incident) {
             if let [first @ Decision { incident: Some(incident), .. }, ..] = decisions
-                && incident.is_failure
+                && (incident.is_failure || incident.ends_outage())
                 && told.insert(&incident.input)
             {
                 let sentences = incident.outcome.sentences(Tense::Past);
                 if !sentences.is_empty() {
-                    text += &first.row(width, &time_text, &format!("Incident: {}", sentences.join(" ")));
+                    let label = if incident.is_failure { "Incident" } else { "Recovery" };
+                    text += &first.row(width, &time_text, &format!("{label}: {}", sentences.join(" ")));
                     text.extend(clues(decisions).iter().map(|clue| format!("{:width$}    * {clue}\n", "")));
                 }
             }

@@ -90,7 +90,8 @@ impl ExplainContext<'_, '_> {
             .leaves(self.resource(resource).ok()?)
             .into_iter()
             .find(|&leaf| cluster[leaf].xml_id == base_name(resource))?;
-        let is_restarted = chain.rules.iter().all(|rule| matches!(rule.effect, Effect::Restart | Effect::Remember));
+        let is_restarted =
+            cluster[leaf].managed && chain.rules.iter().all(|rule| matches!(rule.effect, Effect::Restart | Effect::Remember));
         let stays = cluster.node_named(node).is_some_and(|node| self.is_recovered_in_place(leaf, node));
         let has_choice = cluster.node_order.iter().filter(|&&other| cluster[other].is_available()).count() > 1;
         (is_restarted && stays && has_choice && failure.interval_ms > 0 && *count > Score::ZERO).then(|| Lever::BelowThreshold {

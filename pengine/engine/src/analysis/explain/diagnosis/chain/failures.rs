@@ -77,7 +77,12 @@ impl ExplainContext<'_, '_> {
             !run[node].unclean || settings.on_fail == OnFail::Stop || (run[node].online && settings.on_fail == OnFail::FenceNode)
         });
         if let Some(settings) = settings.filter(|_| is_failed || lasts || response == Some(OnFail::Ignore)) {
-            rules.push(self.response_rule(settings, &failure.operation));
+            let rule = self.response_rule(settings, &failure.operation);
+            // The cluster calls no agent to recover an unmanaged resource.
+            let is_left_alone = !run[resource].managed && !run[resource].blocked;
+            if !is_left_alone || !matches!(rule.effect, Effect::Restart | Effect::Demote | Effect::Stop | Effect::Ban) {
+                rules.push(rule);
+            }
         }
         if failure.operation == "stop" && !is_over && !run.cluster.options.fencing_enabled {
             rules.push(self.fencing_rule());
