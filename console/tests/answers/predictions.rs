@@ -159,13 +159,29 @@ impl Story {
         }
     }
 
+    /// Whether the loss of a remote node costs the predicted services, and leaves others on other nodes than predicted.
+    fn differs_only_in_places(&self, subject: &Subject, outcome: &Value) -> bool {
+        let is_outage = |effect: &&Value| ["down", "maybe_down", "no_primary"].contains(&effect["kind"].as_str().unwrap());
+        let said: Names =
+            list(&outcome["effects"]).iter().filter(is_outage).flat_map(|effect| names(&effect["resources"])).collect();
+        let mut differences = Findings::default();
+        self.judge_places(subject, "", outcome, &mut differences);
+        self.event.failed_nodes().iter().any(|node| self.before.contains_key(node))
+            && !differences.0.is_empty()
+            && self.lost().is_subset(&said)
+            && said.is_subset(&self.missing(subject))
+    }
+
     /// Requires that an outcome in JSON leads to the real places.
     fn judge_places(&self, subject: &Subject, who: &str, outcome: &Value, found: &mut Findings) {
         for (name, nodes) in &self.after {
-            let mut said: Names =
-                self.before[name].keys().filter(|node| !self.event.failed_nodes().contains(node)).cloned().collect();
+            let fenced = names(&outcome["fenced"]);
+            let is_gone =
+                |node: &String| self.event.failed_nodes().contains(node) || fenced.contains(node) && !nodes.contains_key(node);
+            let mut said: Names = self.before[name].keys().filter(|node| !is_gone(node)).cloned().collect();
+            // That the crashed instance is gone goes without saying, unless the cluster recovers it.
             said.retain(|node| {
-                !self.is_unnoticed || !matches!(&self.event, Event::Crash(crashed, on) if (crashed, on) == (name, node))
+                nodes.contains_key(node) || !matches!(&self.event, Event::Crash(crashed, on) if (crashed, on) == (name, node))
             });
             for effect in list(&outcome["effects"]).iter().filter(|effect| names(&effect["resources"]).contains(name)) {
                 match effect["kind"].as_str().unwrap() {
@@ -225,6 +241,9 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
     {
         return Err("a remote node goes on without its connection, out of the cluster's sight");
     }
+    if story.differs_only_in_places(subject, &outcome["outcome"]) {
+        return Err("the failed starts of a connection interrupt its plan, and the next one breaks a tie differently");
+    }
     for (who, line) in summaries {
         story.judge_summary(subject, who, &line, found);
     }
@@ -241,8 +260,17 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
     let problems = outcome["problems"].to_string();
     expected
         .retain(|text| text.strip_suffix(" stopped").is_none_or(|name| !problems.contains(&format!("the state of {name} on"))));
-    // Nor does it for a resource that has failed and is blocked.
-    expected.retain(|text| text.strip_suffix(" stopped").is_none_or(|name| !problems.contains(&format!("{name} is blocked"))));
+    // Nor does it for a resource that has failed and is blocked, or for a remote node that can't be fenced, and what has run there.
+    let is_unfenced = |node: &String| names(&outcome["outcome"]["unfenced"]).contains(node) && story.before.contains_key(node);
+    let may_be_active = |name: &str| {
+        matches!(&story.event, Event::Crash(crashed, _) if crashed == name && problems.contains("blocked"))
+            || story
+                .event
+                .failed_nodes()
+                .iter()
+                .any(|node| is_unfenced(node) && (node == name || story.before[name].contains_key(node)))
+    };
+    expected.retain(|text| text.strip_suffix(" stopped").is_none_or(|name| !may_be_active(name)));
     expected.extend(story.event.failed_nodes().iter().map(|node| format!("{node} offline")));
     let options: String = expected.iter().flat_map(|text| [" --expect '", text, "'"]).collect();
     let said = program.run(&format!("pengine explain start.xml{failures}{options}"));
@@ -265,14 +293,21 @@ fn what_if(live: &Live, query: &str) -> String {
 }
 
 fn judge_scenario(live: &Live, story: &Story, found: &mut Findings) {
-    let lines = |places| expectations(places).iter().flat_map(|text| ["expect ", text, "\n"]).collect::<String>();
+    // The connection to a remote node that can't be fenced stays failed, and is not stopped.
+    let is_judged = |text: &&String| story.event.failed_nodes().iter().all(|node| **text != format!("{node} stopped"));
+    let lines =
+        |places| expectations(places).iter().filter(is_judged).flat_map(|text| ["expect ", text, "\n"]).collect::<String>();
+    // A demotion helps only a primary whose process is still there.
+    let event = match &story.event {
+        Event::Crash(name, node)
+            if story.before[name][node] && !story.is_unnoticed && live.cib().contains("on-fail=\"demote\"") =>
+        {
+            format!("fail monitor {name} on {node} once")
+        }
+        event => event.in_scenario(),
+    };
     let today = live.program.run("date -u '+%F %R'").text;
-    let script = format!(
-        "cluster cluster.xml\ndate {today}{}{}\n{}",
-        lines(&story.before),
-        story.event.in_scenario(),
-        lines(&story.after)
-    );
+    let script = format!("cluster cluster.xml\ndate {today}{}{}\n{}", lines(&story.before), event, lines(&story.after));
     live.program.write("story.scenario", &script);
     let said = live.program.run("pengine test story.scenario");
     found.require(said.is_success, "1 test", || format!("{}{}\n  {story:?}", said.errors, said.text));

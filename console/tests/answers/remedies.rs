@@ -18,6 +18,10 @@ pub fn judge(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, fo
     let name = missing.clone().or_else(|| chance.choice(before.keys()).cloned()).unwrap();
     let mut others = subject.nodes();
     others.retain(|node| !before[&name].contains_key(node) && !story.event.failed_nodes().contains(node));
+    // The resource of a bundle runs on a node of its own, wherever its container is.
+    if subject.elements("bundle").any(|bundle| subject.members(bundle.id().unwrap()).contains(&name)) {
+        others.clear();
+    }
     let wish = match (&missing, chance.choice(others)) {
         (Some(_), _) if before[&name].is_empty() => Wish::Running,
         (Some(_), _) => Wish::Promoted,

@@ -14,7 +14,9 @@ pub fn judge(live: &Live, story: &Story, chance: &mut Rng, found: &mut Findings)
     let resource = story.lost().pop_first().or_else(|| chance.choice(story.after.keys()).cloned()).unwrap();
     let answers = |source: &str| {
         let status = program.json(&format!("pengine status {}", source.trim_start_matches("-L")));
-        let problems = Vec::from_iter(list(&status["problems"]).iter().map(|problem| problem["subject"].to_string()));
+        let mut problems = Vec::from_iter(list(&status["problems"]).iter().map(|problem| problem["subject"].to_string()));
+        // A daemon that plans by component lists equally urgent problems by component.
+        problems.sort();
         let is_quorum_lost = !status["outage"]["no_quorum"].is_null();
         assert!(!is_quorum_lost || !status["problems"].to_string().contains("confirm-off"), "unsafe advice from {source}");
         let explanation = program.run(&format!("pengine explain {resource} {source}")).text;

@@ -52,6 +52,23 @@ fn what_if_fails_a_resource_through_its_own_monitor() {
 }
 
 #[test]
+fn what_if_knows_maintenance_and_the_sbd_of_a_remote_node() {
+    let text =
+        CLUSTER.replace("fence_x", "fence_sbd") + "\nprimitive resting Dummy meta maintenance=false op monitor interval=10s";
+    with_browser(
+        || Practice::new(Some(&text)),
+        async |page, practice| {
+            practice.enter(page).await;
+            let run = |command| shell_at(&practice.socket(), command);
+            run("pengine resource start resting --wait; pengine resource maintenance resting on --wait");
+            assert!(run("pengine explain -L --resource-fail resting").contains("for healthy"));
+            let loss = run("pengine explain -L --node-fail far");
+            assert!(!loss.contains("far is fenced"), "{loss}");
+        },
+    );
+}
+
+#[test]
 fn a_crash_comes_first_on_the_page_of_its_resource() {
     in_practice(async |page, practice| {
         practice.open(page, "/service/web").await;

@@ -103,13 +103,15 @@ fn masks_of(cib: &Cib) -> Masks {
 /// The evidence that some logs have on the failures among some causes, with the secrets of the CIB masked.
 pub(super) fn evidence(chains: &[Chain], cib: &Cib, logs: &[(PathBuf, String)]) -> Vec<Evidence> {
     let (masks, nodes) = (masks_of(cib), node_names(cib));
+    let mut without_zone = None;
     let of_failure = |failure: Failure<'_>| {
         let mut evidence = Evidence::default();
         (evidence.node, evidence.resource, evidence.operation) =
             (failure.node.into(), failure.resource.into(), failure.operation.into());
         ((evidence.began, evidence.ended), evidence.from_logs) = (failure.span, true);
         let mut earlier: Vec<Clue> = Vec::new();
-        for FailureLines { path, own: lines, changes } in failure.lines_in(logs, &nodes) {
+        for FailureLines { path, own: lines, changes, lacks_zone } in failure.lines_in(logs, &nodes) {
+            without_zone = without_zone.or(lacks_zone.then_some(path));
             // One log is enough, because the others repeat its lines.
             if earlier.is_empty() {
                 let clue = |line: &&str| Clue::new(ClueSource::Earlier, masks.hide(&plain(line)).chars().take(LONGEST).collect());
@@ -128,7 +130,14 @@ pub(super) fn evidence(chains: &[Chain], cib: &Cib, logs: &[(PathBuf, String)]) 
         evidence.clues.splice(..0, earlier);
         (!evidence.clues.is_empty()).then_some(evidence)
     };
-    failures(chains, cib).filter_map(of_failure).collect()
+    let found = Vec::from_iter(failures(chains, cib).filter_map(of_failure));
+    if let Some(path) = without_zone.filter(|_| found.is_empty()) {
+        print_note(format_args!(
+            "{} may show the cause, but its times have no zone; 'journalctl --output=short-iso' writes a log that has one",
+            path.display()
+        ));
+    }
+    found
 }
 
 /// What one log has on a failure.
@@ -138,6 +147,8 @@ struct FailureLines<'l> {
     own: Vec<&'l str>,
     /// Those about other changes shortly before.
     changes: Vec<&'l str>,
+    /// It has lines whose times can't be compared with that of the failure.
+    lacks_zone: bool,
 }
 
 impl Failure<'_> {
@@ -163,13 +174,6 @@ impl Failure<'_> {
         };
         let logs: Vec<_> = logs.iter().map(near).collect();
         let shift = self.zone_of(logs.iter().flat_map(|(_, lines)| lines));
-        if let Some((path, _)) = logs.iter().find(|(_, lines)| shift.is_none() && lines.iter().any(|line| !line.has_zone)) {
-            print_note(format_args!(
-                "{} may show why {} failed, but its times have no zone; 'journalctl --output=short-iso' writes a log that has one",
-                path.display(),
-                self.resource
-            ));
-        }
         let is_within = |line: &Line<'_>, (since, until): (i64, i64)| {
             let time = if line.has_zone { Some(line.time) } else { shift.map(|shift| line.time - shift) };
             time.is_some_and(|time| (since..=until).contains(&time))
@@ -179,7 +183,8 @@ impl Failure<'_> {
             let own =
                 lines.iter().filter(|line| is_within(line, self.span) && self.is_telling(line)).map(|line| line.text).collect();
             let recent = Vec::from_iter(lines.iter().filter(|line| is_within(line, self.with_lead())));
-            found.push(FailureLines { path, own, changes: changes::chosen(&recent, |text| self.is_named_in(text)) });
+            let lacks_zone = shift.is_none() && lines.iter().any(|line| !line.has_zone);
+            found.push(FailureLines { path, own, lacks_zone, changes: changes::chosen(&recent, |text| self.is_named_in(text)) });
         }
         found
     }

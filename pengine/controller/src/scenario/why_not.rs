@@ -166,7 +166,11 @@ impl Question {
             check(node, names.node(word(node)).map(drop))?;
         }
         for failure in resource_failures {
-            check(&failure.resource, names.primitives(word(&failure.resource)).map(drop))?;
+            // The parts that the cluster makes for a bundle begin with its name.
+            let mut wholes = failure.resource.match_indices('-').map(|(end, _)| &failure.resource[..end]);
+            if !wholes.any(|whole| names.primitives(word(whole)).is_ok()) {
+                check(&failure.resource, names.primitives(word(&failure.resource)).map(drop))?;
+            }
             if let Some(node) = &failure.node {
                 check(node, names.node(word(node)).map(drop))?;
             }

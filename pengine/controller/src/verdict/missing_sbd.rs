@@ -1,7 +1,6 @@
 //! Says why `fence_sbd` can't fence a node, and what helps (STON-52).
 
-/// The node attribute by which a person vouches for the sbd of a remote node whose daemon doesn't tell.
-pub(crate) const RUNS_SBD: &str = "runs-sbd";
+use pengine::fencing::RUNS_SBD;
 
 /// Why the success of `fence_sbd` would prove nothing for a node.
 #[derive(Debug, Clone, Copy)]

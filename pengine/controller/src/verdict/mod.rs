@@ -30,7 +30,7 @@ pub use doubts::{AFTER_DAMAGE, UNACKNOWLEDGED, is_after_damage};
 pub use evidence::{evidence_for, evidence_for_causes, evidence_on, evidence_on_some};
 pub use failures::{failures, is_degraded};
 pub use issue::{Absence, Aftermath, Issue, IssueKind, Level};
-pub(crate) use missing_sbd::{MissingSbd, RUNS_SBD};
+pub(crate) use missing_sbd::MissingSbd;
 pub(crate) use of_cib::Reading;
 pub use pauses::{ROLL, cordoned_nodes, rolled_nodes};
 use pengine::outcome::MissingVotes;

@@ -44,6 +44,14 @@ const ERRORS: &[(&[&str], Reading)] = &[
             remedy: "correct that address, or start the service after it on the same node",
         },
     ),
+    // The kernel gives the error of a full disk for these, too.
+    (
+        &["accept mutex", "accept lock", "semget", "shmget"],
+        Reading {
+            meaning: "the service can't create a lock or shared memory, usually because the kernel's semaphores or segments are used up",
+            remedy: "list them with 'ipcs', and remove those that dead processes have left with 'ipcrm'",
+        },
+    ),
     (&["no space left"], Reading { meaning: "a file system is full", remedy: "make room there" }),
     (
         &["name or service not known", "failure in name resolution", "could not resolve host"],

@@ -8,8 +8,8 @@ impl Prediction {
     pub fn unnoticed_text(&self) -> Vec<String> {
         let sentence = |(name, node): &(String, String)| {
             format!(
-                "The cluster would take {name} on {node} for healthy, and not recover it. It needs a monitor for its role, without \
-                 on-fail=ignore."
+                "The cluster would take {name} on {node} for healthy, and not recover it. That happens in maintenance, \
+                 without a monitor for its role, and with on-fail=ignore."
             )
         };
         self.unnoticed.iter().map(sentence).collect()

@@ -91,7 +91,7 @@ impl Tally {
     fn sum(&self) -> String {
         let sum = format!("it has {} of {} votes, and needs {}", self.present, self.expected, self.needed);
         match &self.tie_breaker {
-            Some(node) => format!("{sum}; half of them are enough only with {node} (auto_tie_breaker)"),
+            Some(node) => format!("{sum}, or half of them with {node} (auto_tie_breaker)"),
             None => sum,
         }
     }

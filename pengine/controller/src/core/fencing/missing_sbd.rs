@@ -1,15 +1,14 @@
 //! `fence_sbd` only writes a message to a disk. It reports success even if no sbd reads that message (STON-52).
 
 use pengine::cib::ElementRef;
+pub(super) use pengine::fencing::SBD_AGENT;
+use pengine::fencing::remote_runs_sbd;
 use pengine_control::{Problem, ProblemKind};
 
 use super::fence_setup;
 use crate::core::RemoteState;
-use crate::core::calls::agents::permanent_attribute;
 use crate::core::context::Context;
-use crate::verdict::{MissingSbd, RUNS_SBD};
-
-pub(super) const SBD_AGENT: &str = "fence_sbd";
+use crate::verdict::MissingSbd;
 
 /// Judges by the node's last daemon. sbd starts and stops with corosync, so its finding holds as long as the daemon runs.
 /// A cluster node that was never seen is taken to be set up like the online ones. A remote daemon looks at each connection.
@@ -23,10 +22,9 @@ pub(super) fn on_node(context: &Context, node: &str) -> Option<MissingSbd> {
 }
 
 fn on_remote_node(context: &Context, node: &str) -> Option<MissingSbd> {
-    match context.remote(node).and_then(RemoteState::runs_sbd) {
+    match remote_runs_sbd(context.document.cib(), node) {
         Some(true) => None,
         Some(false) => Some(MissingSbd::OnRemoteNode),
-        None if permanent_attribute(context.document.cib(), node, RUNS_SBD) == Some("true") => None,
         None => Some(MissingSbd::Unknown),
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use pengine::Cib;
 use pengine::careful::Idleness;
 use pengine::cib::{ElementRef, is_true, write_xml};
+use pengine::fencing::FOUND_SBD;
 use pengine::record::StatusSection;
 use serde::{Deserialize, Serialize};
 
@@ -14,7 +15,6 @@ use crate::core::status_change::{node_state, node_states, set};
 const HOST: &str = "connection_host";
 const RUN: &str = "daemon_run";
 const OWN_DAEMON: &str = "pengine_remoted";
-const RUNS_SBD: &str = "runs_sbd";
 const LAUNCHER: &str = "launcher";
 const FENCED: &str = "node_fenced";
 const MAINTENANCE: &str = "node_in_maintenance";
@@ -77,7 +77,7 @@ impl<'c> RemoteState<'c> {
 
     /// Whether its daemon had found an sbd with disks when it was last connected. None if it did not tell.
     pub(in crate::core) fn runs_sbd(self) -> Option<bool> {
-        self.0.attr(RUNS_SBD).map(|answer| answer == "true")
+        self.0.attr(FOUND_SBD).map(|answer| answer == "true")
     }
 
     /// Whether a resource launches it, so that it needs no fence device.
@@ -146,7 +146,7 @@ impl RemoteChange {
         match self {
             Self::Connected { host, run, launcher, runs_sbd } => {
                 let runs_sbd = runs_sbd.map(|answer| answer.to_string());
-                write(&[("in_ccm", Some("true")), (FENCED, Some("0")), (idle, None), (RUNS_SBD, runs_sbd.as_deref())]);
+                write(&[("in_ccm", Some("true")), (FENCED, Some("0")), (idle, None), (FOUND_SBD, runs_sbd.as_deref())]);
                 write(&[(HOST, Some(host)), (RUN, run.as_deref()), (LAUNCHER, launcher.as_deref())]);
             }
             Self::Interrupted => write(&[(HOST, None)]),

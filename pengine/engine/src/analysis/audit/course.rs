@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::environment::Environment;
 use super::faults::set_everywhere;
-use super::mishaps::{Mishaps, ResourceFailure};
+use super::mishaps::{Broken, Mishaps, ResourceFailure};
 use super::old_histories::drop_instance_numbers;
 use super::premises::{Premises, has_live_state};
 use super::services::{Services, leaves, service_of};
@@ -135,11 +135,13 @@ impl Start {
         for (service, node, role) in recorder.surplus {
             places.entry(service).or_default().entry(node).or_insert(role);
         }
-        let mut unrecovered = self.mishaps.broken.clone();
-        unrecovered.retain(|(service, node)| !stable.has_recovered(service, node));
-        for (service, node) in &unrecovered {
-            if let Some(nodes) = places.get_mut(service) {
-                nodes.remove(node);
+        let mut unrecovered = Vec::new();
+        for Broken { primitive, service, node } in &self.mishaps.broken {
+            if !stable.has_recovered(service, node) {
+                if let Some(nodes) = places.get_mut(service) {
+                    nodes.remove(node);
+                }
+                unrecovered.push((primitive.clone(), node.clone()));
             }
         }
         (

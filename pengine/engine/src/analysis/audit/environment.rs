@@ -6,11 +6,11 @@ use super::agents::{Agents, Locks};
 use super::caveats::{Caveat, below_scheduler};
 use super::pending::has_pending;
 use super::premises::{Assumption, Premises, has_live_state, is_of_no_cluster};
-use crate::analysis::careful::Policy;
+use crate::analysis::careful::{Policy, is_of_pengined};
 use crate::analysis::fencing::{FenceSetup, callers};
 use crate::analysis::record::StatusSection;
 use crate::analysis::record::{FAILED_FENCING, nodes_with_attribute};
-use crate::analysis::votes::{Counting, Votes, member_states};
+use crate::analysis::votes::{Counting, DeviceState, Votes, member_states};
 use crate::cib::{Cib, NoQuorumPolicy, is_true};
 use crate::model::{Cluster, NodeId, Settings};
 use crate::schedule::Snapshot;
@@ -51,6 +51,8 @@ impl Environment {
         let (locks, caveats) = (agents.locks_in(&run.cluster), below_scheduler(cib, &run.cluster, premises, settings.now));
         let fencing = (!premises.fencing_works).then(|| FenceSetup::after_status(&mut run));
         let cluster = &run.cluster;
+        let fencing = fencing
+            .map(|setup| if is_of_pengined(cib) && has_live_state(cib) { setup.distrusting_sbd(cib, cluster) } else { setup });
         let members: Vec<&str> = cluster_nodes(cluster).map(|node| cluster[node].name.as_str()).collect();
         let (nodes, present) = (members.len() - premises.leftovers(cib, cluster).len(), count_members(cib));
         let usual = Cluster::usual_quorum(nodes);
@@ -75,7 +77,7 @@ impl Environment {
                 && cluster.options.fencing_enabled
                 && fencing.as_ref().is_some_and(needs_watchdog);
             let by_number = if needs_device { Assumption::QuorumDevice } else { Assumption::Quorum { needed: quorum, nodes } };
-            assumptions.push(votes.as_ref().and_then(unequal_votes).unwrap_or(by_number));
+            assumptions.push(votes.as_ref().and_then(|votes| unequal_votes(votes, nodes)).unwrap_or(by_number));
         }
         let mut unfenced = nodes_with_attribute(cib, FAILED_FENCING);
         unfenced.retain(|node| fencing.is_some() && cluster.node_named(node).is_some_and(|node| cluster[node].unclean));
@@ -112,11 +114,18 @@ impl Environment {
     }
 }
 
-/// None if all nodes count alike.
-fn unequal_votes(votes: &Votes) -> Option<Assumption> {
+/// None if the number of nodes says it all. For a pair, the usual assumption names the device.
+fn unequal_votes(votes: &Votes, nodes: usize) -> Option<Assumption> {
     let (weights, tie_breaker) = (votes.weights(), votes.tie_breaker().map(str::to_owned));
-    let &Counting { needed, expected, .. } = votes.counting();
-    (!weights.is_empty() || tie_breaker.is_some()).then_some(Assumption::Votes { needed, expected, weights, tie_breaker })
+    let &Counting { needed, expected, device, .. } = votes.counting();
+    let of_device = device.filter(|device| nodes > 2 && device.state >= DeviceState::Unknown).map(|device| device.votes);
+    (!weights.is_empty() || tie_breaker.is_some() || of_device.is_some()).then_some(Assumption::Votes {
+        needed,
+        expected,
+        weights,
+        of_device,
+        tie_breaker,
+    })
 }
 
 /// The nodes that run the whole cluster software.

@@ -25,8 +25,16 @@ pub(super) struct Mishaps {
     pub failures: Vec<String>,
     /// The attributes that all online nodes get.
     pub attributes: Vec<(String, String)>,
-    /// The primitives that are out of order until the cluster recovers them, with their nodes.
-    pub broken: Vec<(String, String)>,
+    pub broken: Vec<Broken>,
+}
+
+/// A primitive that is out of order on a node until the cluster recovers it.
+#[derive(Debug, Clone)]
+pub(super) struct Broken {
+    pub primitive: String,
+    /// The container of a bundle counts for that bundle.
+    pub service: String,
+    pub node: String,
 }
 
 impl Mishaps {
@@ -55,10 +63,15 @@ impl Mishaps {
         }
         for failure in &events.resource_failures {
             let (leaf, node) = failure.place_in(cluster)?;
-            if is_noticed(cluster, leaf) {
+            // No monitor runs during maintenance.
+            if is_noticed(cluster, leaf) && !cluster[leaf].maintenance && !cluster[node].maintenance {
                 mishaps.injections.operations.push(failed_monitor(cluster, leaf, &cluster[node].name));
             }
-            mishaps.broken.push((base_name(&cluster[leaf].id).to_owned(), cluster[node].name.clone()));
+            mishaps.broken.push(Broken {
+                primitive: base_name(&cluster[leaf].id).to_owned(),
+                service: service_of(cluster, leaf).to_owned(),
+                node: cluster[node].name.clone(),
+            });
         }
         Ok(mishaps)
     }

@@ -44,6 +44,8 @@ pub enum Assumption {
         expected: u32,
         /// The nodes that don't have exactly one vote, with theirs.
         weights: Vec<(String, u32)>,
+        /// The votes of the quorum device, if all nodes get them.
+        of_device: Option<u32>,
         /// The node whose half keeps quorum after an even split.
         tie_breaker: Option<String>,
     },

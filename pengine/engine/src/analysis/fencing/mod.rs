@@ -7,6 +7,7 @@ mod device;
 mod levels;
 mod race;
 mod release;
+mod remote_sbd;
 mod targets;
 mod watchdog;
 
@@ -20,6 +21,7 @@ pub(crate) use levels::Levels;
 pub(crate) use levels::level_devices;
 pub use race::{RACE_DELAY_MS, Race};
 pub use release::{ReleaseStage, stop_timeout_ms};
+pub use remote_sbd::{FOUND_SBD, RUNS_SBD, SBD_AGENT, remote_runs_sbd};
 use rustc_hash::{FxBuildHasher, FxHashSet};
 pub use targets::{Delay, DeviceUse};
 #[cfg(feature = "check")]
@@ -58,6 +60,8 @@ pub struct FenceSetup {
     priority_delays: BTreeMap<String, u64>,
     /// What the coordinator has recorded, by the names of nodes in lower case.
     watchdog_obstacles: BTreeMap<String, WatchdogObstacle>,
+    /// The remote nodes for which the success of `fence_sbd` doesn't count, if the caller has asked for them.
+    without_sbd: BTreeSet<String>,
 }
 
 /// The nodes that would call the devices for a target. It calls them itself only if it is alone (STON-21).
@@ -125,6 +129,7 @@ impl FenceSetup {
             positions: members.iter().map(|name| name.to_ascii_lowercase()).zip(0..).collect(),
             members,
             watchdog_obstacles: watchdog_obstacles.collect(),
+            without_sbd: BTreeSet::new(),
             is_enabled: options.fencing_enabled,
             has_watchdogs: options.have_watchdog,
             has_watchdog_timeout: watchdog::timeout_ms(options).is_some(),
@@ -132,6 +137,17 @@ impl FenceSetup {
             reboots: options.fencing_action == "reboot",
             ignores_quorum: options.no_quorum_policy == NoQuorumPolicy::Ignore,
         }
+    }
+
+    /// The same for a prediction about a running `pengined`, which trusts `fence_sbd` only where sbd is known to run.
+    pub(crate) fn distrusting_sbd(mut self, cib: &Cib, cluster: &Cluster) -> Self {
+        let remotes = cluster.node_order.iter().filter(|&&node| cluster.is_remote(node)).map(|&node| &cluster[node].name);
+        self.without_sbd = remotes.filter(|node| remote_runs_sbd(cib, node) != Some(true)).cloned().collect();
+        self
+    }
+
+    fn is_unread(&self, id: &str, target: &str) -> bool {
+        self.without_sbd.contains(target) && self.devices.get(id).is_some_and(|device| device.general.device.agent == SBD_AGENT)
     }
 
     /// The ways to fence a target, the best first. One way is enough, and it needs all its devices. These are the target's levels,
@@ -169,6 +185,7 @@ impl FenceSetup {
         match self.devices.get(id) {
             None if self.disabled.contains(id) => "it is disabled (target-role=Stopped)".to_owned(),
             None => "there is no such device".to_owned(),
+            Some(_) if self.is_unread(id, target) => format!("{target} is not known to run sbd, so nobody may read its message"),
             Some(_) if self.needs_another(id) => {
                 "its agent can't switch a node off, so it needs another device after it".to_owned()
             }
@@ -355,7 +372,7 @@ impl FenceSetup {
 
     /// Whether one of some nodes can call a device for a target.
     fn can_be_called_by(&self, id: &str, target: &str, callers: &[&str]) -> bool {
-        let Some(device) = self.devices.get(id) else { return false };
+        let Some(device) = self.devices.get(id).filter(|_| !self.is_unread(id, target)) else { return false };
         let mut positions = callers.iter().filter_map(|caller| self.positions.get(&caller.to_ascii_lowercase()));
         positions.any(|&caller| device.called_by(caller).is_some_and(|targets| targets.may_serve(target)))
     }

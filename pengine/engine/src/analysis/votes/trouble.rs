@@ -18,7 +18,7 @@ pub struct Tally {
     pub absent: Vec<String>,
     /// The members that get no vote from the quorum device.
     pub without_device: Vec<String>,
-    /// The missing node that would break the tie, if the partition has exactly half of the votes.
+    /// The node that breaks the tie, if the partition has exactly half of the votes.
     pub(crate) tie_breaker: Option<String>,
     /// The worst state that the device has on a member. None without a device.
     pub device: Option<DeviceState>,
@@ -118,7 +118,7 @@ impl Votes {
             without_device: members.iter().filter(|voter| voter.lacks_device()).map(|voter| voter.name.clone()).collect(),
             tie_breaker: self
                 .tie_breaker()
-                .filter(|_| self.sum(members).saturating_mul(2) == self.counting.expected && !self.suffice(members))
+                .filter(|_| self.sum(members).saturating_mul(2) == self.counting.expected)
                 .map(str::to_owned),
             device: members.iter().filter_map(|voter| voter.device).min(),
         }

@@ -214,12 +214,13 @@ impl Display for Assumption {
                     "If one node fails, the other keeps quorum, because corosync.conf sets two_node or there is a quorum device."
                 )
             }
-            Self::Votes { needed, expected, weights, tie_breaker } => {
+            Self::Votes { needed, expected, weights, of_device, tie_breaker } => {
                 write!(f, "Quorum requires {needed} of the {expected} votes")?;
                 if let Some(node) = tie_breaker {
                     write!(f, ", or half of them with {node} (auto_tie_breaker)")?;
                 }
-                let weights = Vec::from_iter(weights.iter().map(|(node, votes)| format!("{node} has {votes}")));
+                let mut weights = Vec::from_iter(weights.iter().map(|(node, votes)| format!("{node} has {votes}")));
+                weights.extend(of_device.map(|votes| format!("the quorum device has {votes}, and keeps working")));
                 if weights.is_empty() { f.write_str(".") } else { write!(f, ". Of these, {}.", weights.join(", ")) }
             }
             Self::Quorum { needed, nodes } => {

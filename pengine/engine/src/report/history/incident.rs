@@ -73,12 +73,12 @@ impl<'m> OpenIncident<'m> {
         let before = self.last;
         let is_event = |cause: &Cause| match cause {
             Cause::Failure { operation } => operation.interval_ms > 0 || operation.operation == "asyncmon",
-            // A remote node comes online because this incident has started its connection.
-            Cause::Node { node, change: NodeChange::Joined } => {
+            // A remote node comes online, and is probed again, because this incident has started its connection.
+            Cause::Node { node, change: NodeChange::Joined } | Cause::Forgotten { node, .. } => {
                 self.steps.iter().all(|step| step.subject != *node || step.act != Act::Start)
             }
             Cause::Node { change, .. } => *change != NodeChange::Left,
-            Cause::Quorum { .. } | Cause::Ticket { .. } | Cause::Forgotten { .. } => true,
+            Cause::Quorum { .. } | Cause::Ticket { .. } => true,
             _ => false,
         };
         let causes = causes(Some(before), now, Vec::new());

@@ -121,7 +121,7 @@ const KINDS: &[Kind] = &[
     (&["totem"], &["processor failed", "failed to receive the leave message"], Topic::Membership, Some(Symptom::CutOff)),
     (&["totem"], &["token has not been received"], Topic::Membership, Some(Symptom::CutOff)),
     (&["totem", "knet"], &["retransmit list", "faulty", "has no active links"], Topic::Membership, None),
-    (&["kernel"], &["link is down"], Topic::Always, Some(Symptom::LinkDown)),
+    (&["kernel"], &["link is down", "without any active interface"], Topic::Always, Some(Symptom::LinkDown)),
     (&["kernel"], &["i/o error", "failing path", "reservation conflict"], Topic::Always, None),
     (
         &["pacemaker", "pengined"],
