@@ -94,7 +94,7 @@ struct Cli {
 #[derive(Debug, Subcommand)]
 enum Command {
     Simulate(Box<simulate::SimulateArgs>),
-    Explain(explain::ExplainArgs),
+    Explain(Box<explain::ExplainArgs>),
     Audit(audit::AuditArgs),
     Check(check::CheckArgs),
     Test(test::TestArgs),

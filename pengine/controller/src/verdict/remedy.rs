@@ -92,8 +92,8 @@ pub enum Remedy {
     StartOrGiveUp(AwaitedPrimary),
     RepairAlert,
     /// Give a node what it lacks, or ban the resource from it.
-    Prepare(Unready),
-    RepairVotes(VoteTrouble),
+    Prepare(Box<Unready>),
+    RepairVotes(Box<VoteTrouble>),
     RepairWatchdog(WatchdogObstacle),
     /// The words of a daemon of another version.
     Reported(String),
