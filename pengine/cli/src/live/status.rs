@@ -142,9 +142,8 @@ fn transition(palette: Palette, transition: &TransitionStatus, is_healthy: bool)
     for action in running {
         text += &format!("  * {action}\n");
     }
-    // The cluster's timer doesn't follow a clock that is set forward.
-    if let Some(at) = next_check.filter(|&at| at >= crate::real_now()) {
-        text += &format!("Next check at {}\n", format_time(at));
+    if let Some(at) = next_check {
+        text += &format!("Next check at {}\n", format_time(*at));
     }
     text
 }
