@@ -91,8 +91,10 @@ pub fn check<'p>(metadata: &AgentMetadata, parameters: impl IntoIterator<Item = 
         if known.deprecated {
             findings.push(AgentFinding::Deprecated { parameter: parameter(), successor: known.successor.clone() });
         }
+        // Some agents declare a boolean, and describe further values, as Filesystem does for force_unmount="safe".
+        let is_described = known.value == ValueType::Boolean && known.description.contains(&format!("\"{value}\""));
         // The value of a secret is in a file, or masked.
-        if !["", super::STORED_SECRET, super::HIDDEN_VALUE].contains(&value) && !known.value.accepts(value) {
+        if !["", super::STORED_SECRET, super::HIDDEN_VALUE].contains(&value) && !known.value.accepts(value) && !is_described {
             let value = SecretNames::default().with_agent(Some(metadata)).shown(name, value);
             let (value, expected) = (value.into_owned(), known.value.clone());
             findings.push(AgentFinding::WrongValue { parameter: parameter(), value, expected });
@@ -145,6 +147,14 @@ mod tests {
     fn messages(text: &str, parameters: &[(&str, &str)]) -> Vec<String> {
         let found = check(&AgentMetadata::parse(text).unwrap(), parameters.iter().copied());
         found.iter().map(|finding| finding.message(&AgentName::ocf("home", "lamp"))).collect()
+    }
+
+    #[test]
+    fn a_boolean_may_have_a_value_that_its_description_names() {
+        let described =
+            LAMP.replace(r#"<content type="boolean"/>"#, r#"<longdesc>"night": after dusk</longdesc><content type="boolean"/>"#);
+        let wrong = |value| messages(&described, &[("address", "a"), ("dim", value)]).len();
+        assert_eq!([wrong("night"), wrong("dusk")], [0, 1]);
     }
 
     #[test]

@@ -89,7 +89,8 @@ pub async fn add_as_text(page: &Page, service: &str) {
     assert_eq!(page.script(marked).await, json!([format!("primtive {service} ocf:heartbeat:Dummy")]));
 
     page.type_in_editor(&format!("{TO_THE_END}{SELECT_LINE}primitive {service} ocf:heartbeat:Dummy")).await;
-    page.has("//*[@id='remarks'][not(.//li[starts-with(., 'Line')])]").await;
+    // Other lines may have remarks about agents that this machine lacks.
+    page.has(&format!("//*[@id='remarks'][not(.//li[starts-with(., 'Line {lines}: ')])]")).await;
     page.press("Show the plan").await;
     page.has(&planned_start(service)).await;
     confirm(page).await;
