@@ -10,6 +10,8 @@ use crate::controls::Incident;
 
 /// How long ago the cluster has started, in seconds. All events fit into that time.
 const AGE_S: i64 = 3 * 60 * 60;
+/// How long ago the last event was, in seconds. The cluster's next periodic check counts from there, and must not lie in the past.
+const RECENT_S: i64 = 3 * 60;
 /// The time between two events, in seconds.
 const PAUSE_S: i64 = 17 * 60;
 /// The cluster gets at least the first time to react to an event, and at most the second, in milliseconds.
@@ -43,10 +45,10 @@ impl Past {
             return Ok((PracticeCluster::new(cib, present)?, 0));
         }
         let now = Now { monotonic_ms: 0, epoch_s: present.epoch_s - AGE_S };
-        let mut player = Player { cluster: PracticeCluster::new(cib, now)?, now };
+        let mut player = Player { cluster: PracticeCluster::new(cib, now)?, now, last_event_s: present.epoch_s - RECENT_S };
         player.wait();
         let problems = player.cluster.problems();
-        player.failures();
+        player.failures(self == Self::Failures);
         // Some clusters don't recover from these failures by themselves, and nobody wants to begin with a broken one.
         if self == Self::Failures && player.cluster.problems() > problems {
             return Self::None.play(cib, present);
@@ -63,14 +65,19 @@ impl Past {
 struct Player {
     cluster: PracticeCluster,
     now: Now,
+    /// The date of the last event.
+    last_event_s: i64,
 }
 
 impl Player {
-    fn failures(&mut self) {
+    fn failures(&mut self, ends_the_past: bool) {
         let Some((service, node)) = self.cluster.some_service() else { return };
         self.cause(Incident::ServiceCrashes { service: service.clone(), node: node.clone() });
         self.change("operator", Change::Resource { resource: service, change: ResourceChange::Cleanup { node: None } });
         self.cause(Incident::NodeFails { node: node.clone() });
+        if ends_the_past {
+            self.now.epoch_s = self.last_event_s;
+        }
         self.cause(Incident::NodeReturns { node });
     }
 
@@ -80,6 +87,7 @@ impl Player {
         }
         // A move would leave a constraint that `check` warns about.
         let xml = r#"<create parent="constraints"><rsc_location id="mail-prefers-carol" rsc="mail" node="carol" score="100"/></create>"#;
+        self.now.epoch_s = self.last_event_s;
         self.change("admin", Change::Cib(CibChange::Patch { xml: xml.to_owned(), base: None }));
     }
 
