@@ -17,6 +17,7 @@ mod examiner;
 mod exits;
 mod files_of_0_1_2;
 mod folders;
+mod health_check;
 mod heartbeat;
 mod job;
 mod known_secrets;

@@ -18,6 +18,9 @@ pub(super) mod ocf_status {
     pub(in super::super) const NOT_INSTALLED: i32 = 5;
     pub(in super::super) use pengine::agent::NOT_RUNNING;
     pub(in super::super) const PROMOTED: i32 = 8;
+    pub(in super::super) const FAILED_PROMOTED: i32 = 9;
+    pub(in super::super) const DEGRADED: i32 = 190;
+    pub(in super::super) const DEGRADED_PROMOTED: i32 = 191;
 }
 
 /// The result of a call without its times.

@@ -13,6 +13,7 @@ use tokio::time::{sleep, timeout};
 use super::agent_files::AgentFile;
 use super::call_limits::{CallLimits, cancellation};
 use super::concurrency::{PLACE_TIME, Permit};
+use super::health_check::HealthChecks;
 use super::outcome::{CallOutcome, ocf_status};
 use super::{Context, exits, heartbeat, lsb, ocf, secrets, service, stonith};
 
@@ -136,7 +137,7 @@ impl Context {
     /// Gives secrets to the agent, and keeps them out of the outcome.
     async fn run_with_secrets(&self, mut call: AgentCall, turn: &Turn, cancelled: watch::Receiver<bool>) -> CallOutcome {
         self.metadata.extend(&mut call, &self.inbox).await;
-        call.parameters.remove(AgentCall::DEFAULT_TIMEOUT);
+        let has_default_timeout = call.parameters.remove(AgentCall::DEFAULT_TIMEOUT).is_some();
         let own = match secrets::reveal(&self.settings, &mut call, turn.metadata.as_ref()) {
             Ok(secrets) => secrets,
             // Other nodes may have the secret. "Not configured" would stop the resource on all of them (EXEC-9).
@@ -148,7 +149,9 @@ impl Context {
             // The cluster reads the names of nodes in a fence agent's output, and any password may equal one.
             let secrets = if call.agent.class == AgentClass::Stonith { &own } else { &secrets };
             let limits = CallLimits::new(Duration::from_millis(call.timeout_ms.into()), cancelled);
-            self.run(&call, turn.file.as_ref(), secrets, &limits.in_place(turn.permit.place.clone())).await
+            let limits = &limits.in_place(turn.permit.place.clone());
+            let of_agent = self.run(&call, turn.file.as_ref(), secrets, limits).await;
+            HealthChecks { context: self, call: &call, secrets, limits, has_default_timeout }.judge(of_agent).await
         });
         let Some(evidence) = self.evidence.get() else { return work.await };
         let defaults = self.metadata.defaults(&call.agent).await;

@@ -178,6 +178,9 @@ impl<'a> Handover<'a> {
             let cib = self.from.cib(HERE)?;
             found.extend(self.unrest(&cib).map(|unrest| format!("the cluster isn't idle: {unrest}")));
             found.extend(self.refusals(&cib)?);
+            if let Some(warning) = obstacles::ignored_health_checks(&cib, self.to) {
+                print_line(&format!("Warning: {warning}"))?;
+            }
             found.extend(remotes::obstacles(&cib, self.to == Manager::Pacemaker));
             found.extend(obstacles::on_remotes(&cib, self.to)?);
             let keeps_maintenance = state::is_in_maintenance(&cib) && !self.record.owns_maintenance()?;

@@ -1,7 +1,7 @@
 //! Finds what the next manager can't run.
 
 use pengine::Cib;
-use pengine::cib::ElementRef;
+use pengine::cib::{ElementRef, HealthCheck};
 use pengine::record::configured_remotes;
 
 use super::super::super::CommandError;
@@ -40,6 +40,22 @@ pub(super) fn for_pacemaker(machine: Machine<'_>, cib: &Cib) -> Vec<String> {
     });
     let refusal = Manager::Pacemaker.file_of(machine, cib).err();
     of_agents.chain(refusal.map(|error| format!("Pacemaker refuses the configuration: {}", error.message))).collect()
+}
+
+/// Names the resources whose health checks end with the handover.
+pub(super) fn ignored_health_checks(cib: &Cib, next: Manager) -> Option<String> {
+    let has_check = |primitive: &ElementRef<'_>| {
+        primitive.descendants().any(|pair| pair.attr("name").is_some_and(|name| HealthCheck::of_setting(name).is_some()))
+    };
+    let elements = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+    let definitions = elements.filter(|element| matches!(element.name(), "primitive" | "template"));
+    let checked = Vec::from_iter(definitions.filter(has_check).filter_map(ElementRef::id));
+    (next == Manager::Pacemaker && !checked.is_empty()).then(|| {
+        format!(
+            "Pacemaker will ignore the health checks of {}. It notices only what the agent or the unit reports",
+            checked.join(", ")
+        )
+    })
 }
 
 pub(super) fn on_machine(setup: &Setup, next: Manager) -> Vec<String> {

@@ -1,9 +1,10 @@
-//! Gives a changed `failure-threshold` or `monitor-on-exit` to monitors that repeat. The scheduler doesn't renew a monitor for a meta-attribute.
+//! Gives a changed `failure-threshold`, `monitor-on-exit` or health check to monitors that repeat. The scheduler doesn't renew a monitor for
+//! a meta-attribute.
 
 use std::collections::BTreeSet;
 
 use pengine::Cib;
-use pengine::cib::ElementRef;
+use pengine::cib::{ElementRef, HealthCheck};
 
 use crate::core::agent::MONITOR_ON_EXIT;
 use crate::core::context::Context;
@@ -22,7 +23,8 @@ fn monitor_settings(cib: &Cib) -> MonitorSettings {
         let primitive = std::iter::successors(pair.parent(), |above| above.parent()).find(|above| above.name() == "primitive");
         [primitive.and_then(ElementRef::id), pair.id(), pair.attr("value")].map(|text| text.map(str::to_owned))
     };
-    elements.filter(|pair| matches!(pair.attr("name"), Some(FAILURE_THRESHOLD | MONITOR_ON_EXIT))).map(setting).collect()
+    let is_setting = |name: &str| matches!(name, FAILURE_THRESHOLD | MONITOR_ON_EXIT) || HealthCheck::of_setting(name).is_some();
+    elements.filter(|pair| pair.attr("name").is_some_and(is_setting)).map(setting).collect()
 }
 
 /// The primitives whose settings differ between two configurations. None stands for all.

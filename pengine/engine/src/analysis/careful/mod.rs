@@ -14,6 +14,7 @@ mod failed_probes;
 mod failed_promotions;
 mod failed_stops;
 mod fencing_first;
+mod health_checks;
 pub(crate) mod held_primaries;
 mod held_stops;
 mod idle_remotes;

@@ -63,7 +63,9 @@ impl Schedule<'_> {
     #[must_use]
     pub fn to_plan(&self) -> Plan {
         let futile = self.futile_stops();
-        self.with_default_timeouts_marked(self.all_steps()).without_premature_monitors().without(|step| futile.contains(&step.id))
+        self.with_health_checks(self.with_default_timeouts_marked(self.all_steps()))
+            .without_premature_monitors()
+            .without(|step| futile.contains(&step.id))
     }
 
     /// The numbers of the steps of [`Self::to_plan`], and its [orderings](Plan::orderings) as pairs of numbers. None if the transition

@@ -17,6 +17,7 @@ mod diagnostics;
 mod fence_delays;
 mod fencing;
 mod finding;
+mod health_checks;
 mod ids;
 #[cfg(feature = "configure")]
 mod language;
@@ -151,6 +152,7 @@ fn collect<'d>(document: &'d Document<'d>, cib: &Cib, now: i64) -> FindingCollec
     meta::check_names(&mut collector);
     meta::check_quotes(&mut collector);
     operations::check(&mut collector);
+    health_checks::check(&mut collector);
     times::check(&mut collector);
     location_texts::check(&mut collector);
 

@@ -2,6 +2,7 @@
 
 use super::EditError;
 use super::operations::{add_operation, ids_of};
+use crate::cib::HealthCheck;
 use crate::cib::edit::{Sets, is_resource};
 use crate::cib::{ConfiguredResource, EditableCib, ElementId, ElementRef, attributes_of};
 use crate::crm_language::load::{elements, id_of};
@@ -47,6 +48,16 @@ fn value_path<'p>(cib: &EditableCib, path: &'p str) -> Result<ValuePath<'p>, Edi
         let (_, list) = lists.iter().find(|(known, _)| *known == word)?;
         Some((*list, name))
     });
+    if let Some((operation, name)) =
+        rest.split_once('.').filter(|(_, name)| named.is_none() && HealthCheck::of_setting(name).is_some())
+        && let Some(operation) = only_operation(element, operation)?
+    {
+        // A second value in the other list would not count.
+        let has_it = |set: &ElementRef<'_>| set.children().any(|pair| pair.attr("name") == Some(name));
+        let is_meta = operation.children_named("meta_attributes").any(|set| has_it(&set));
+        let list = if is_meta { "meta_attributes" } else { "instance_attributes" };
+        return Ok(ValuePath { element: operation.element_id(), list: Some(list), name });
+    }
     if let Some((operation, name)) = rest.split_once('.').filter(|_| named.is_none())
         && let Some(name) = name.strip_prefix("meta.").or(matches!(name, "failure-threshold" | "monitor-on-exit").then_some(name))
         && let Some(operation) = only_operation(element, operation)?
