@@ -119,7 +119,7 @@ pub const OTHER_OPTIONS: &[KnownOption] = &[
     option("enable-acl", "false", Boolean, "Limit users by the access control lists"),
     renamed("fencing-reaction", "fence-reaction", "stop", Any, "What a node does when it hears of its own fencing: stop or panic"),
     renamed("fencing-watchdog-timeout", "stonith-watchdog-timeout", "0", Any, "After this time, a lost node is assumed to have been reset by its watchdog; 0 disables this"),
-    renamed("fencing-max-attempts", "stonith-max-attempts", "10", Any, "How often failed fencing is repeated at once"),
+    renamed("fencing-max-attempts", "stonith-max-attempts", "10", Any, "After this many failures, a fencing is retried only when something else makes the cluster plan again"),
     option("load-threshold", "80%", Any, "The load above which a node gets fewer actions"),
     option("node-action-limit", "0", Integer, "How many actions may run at once on a node; 0 lets the node choose"),
     option("cluster-ipc-limit", "500", Any, "How many messages may wait for a client"),
