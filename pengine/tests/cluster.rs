@@ -421,3 +421,14 @@ fn init_keeps_the_consensus_of_corosync_unless_asked() {
     let (status, output) = Machines::new().run(&["init", "--short-consensus", pair[0], pair[1], "carol=192.0.2.3"]);
     assert!(status == Some(64) && output.contains("only for two nodes"), "{output}");
 }
+
+#[test]
+fn commands_that_start_daemons_refuse_another_directory() {
+    let machines = Machines::new();
+    for words in [&["create", "alice", "bob"][..], &["add", "carol"], &["add-quorum-device", "judge"], &["go-on-alone", "--yes"]]
+    {
+        let (status, text) = machines.run(words);
+        assert!(status == Some(64) && text.contains("the running corosync"), "{text}");
+    }
+    assert!(!machines.folder("alice").exists());
+}

@@ -12,7 +12,7 @@ use pengine_host::files::{Durability, NewFile};
 use super::super::{CommandError, status};
 use super::corosync_check::{self, quote};
 use super::machine::Machine;
-use super::{DIRECTORY, rights};
+use super::{DIRECTORY, print_line, rights};
 use crate::corosync_conf::Section;
 
 const CONFIGURATION: &str = "corosync.conf";
@@ -64,6 +64,39 @@ pub(super) fn new_key() -> Result<Vec<u8>, CommandError> {
     let read = File::open("/dev/urandom").and_then(|mut source| source.read_exact(&mut key));
     read.map_err(|error| CommandError::new(status::SOFTWARE, format_args!("can't create a key: {error}")))?;
     Ok(key)
+}
+
+/// Fails unless all of these folders can be reached and changed.
+pub(super) fn check_rights(folders: &[Folder<'_>]) -> Result<(), CommandError> {
+    rights::on_all(folders.iter().map(Folder::check_rights))?.into_iter().collect()
+}
+
+/// Installs files in all folders. If corosync refuses them on one machine, nothing changes on any.
+pub(super) fn install(files: &Files, folders: &[Folder<'_>], is_dry_run: bool) -> Result<(), CommandError> {
+    check_rights(folders)?;
+    if !is_dry_run && let Err(failure) = folders.iter().try_for_each(|folder| folder.stage(files)) {
+        for folder in folders {
+            folder.discard(files);
+        }
+        return Err(failure);
+    }
+    let key = files.key_name();
+    for folder in folders {
+        if !is_dry_run {
+            folder.activate(files).map_err(|error| {
+                let next = "The nodes may now have different files. Fix this, and run 'pengine cluster propagate'";
+                CommandError::new(error.status, format_args!("{}. {next}", error.message))
+            })?;
+        }
+        let [path, key_path] = [CONFIGURATION, &key].map(|name| folder.path(name).display().to_string());
+        print_line(&match (folder.address, is_dry_run) {
+            (None, true) => format!("Would write {key_path}, and {path}:\n{}", files.configuration.trim_end()),
+            (None, false) => format!("Wrote {path} and {key_path}"),
+            (Some(address), true) => format!("Would copy corosync.conf and {key} to {address}"),
+            (Some(address), false) => format!("Copied corosync.conf and {key} to {address}"),
+        })?;
+    }
+    Ok(())
 }
 
 /// Corosync's folder on a machine.

@@ -7,6 +7,7 @@ mod doctor;
 pub(super) mod files;
 mod handover;
 mod hold;
+mod lifecycle;
 mod machine;
 mod patience;
 pub(super) mod postgresql;
@@ -18,6 +19,7 @@ mod rights;
 mod roll;
 mod setup;
 mod shutdown;
+mod steps;
 mod tar_entry;
 mod units;
 
@@ -26,8 +28,9 @@ use std::path::{Path, PathBuf};
 use clap::{Args, Subcommand};
 
 use self::backup::{BackupArgs, RestoreArgs};
-use self::files::{Files, Folder};
+use self::files::{Files, Folder, check_rights, install};
 use self::handover::{Handover, Kind};
+use self::lifecycle::{LifecycleCommand, NewCluster};
 use self::machine::{Machine, Member};
 use self::remote_key::RemoteKey;
 use self::remote_nodes::AddRemoteArgs;
@@ -51,15 +54,15 @@ const DIRECTORY: &str = "/etc/corosync";
 
 const EXAMPLES: &str = "\
 Examples:
-  Create a cluster of two machines; this one is alice:
-    pengine cluster init alice=192.0.2.11 bob=192.0.2.12
-    pengine cluster propagate
+  Create and start a cluster of two machines; this one is alice:
+    pengine cluster create --name web alice=192.0.2.11 bob=192.0.2.12
   Create the same cluster with two links between the machines:
-    pengine cluster init alice=192.0.2.11,198.51.100.11 bob=192.0.2.12,198.51.100.12
-  Show which files would be written:
-    pengine cluster propagate --dry-run
-  Add a third machine; this one is carol:
-    pengine cluster join 192.0.2.11 --address 192.0.2.13
+    pengine cluster create --name web alice=192.0.2.11,198.51.100.11 bob=192.0.2.12,198.51.100.12
+  Let a third machine decide which of the two keeps quorum in a split:
+    pengine cluster add-quorum-device 192.0.2.50
+  Check whether a node can be added, and add it:
+    pengine cluster add carol=192.0.2.13 --dry-run
+    pengine cluster add carol=192.0.2.13
   Add a machine without corosync as a remote node:
     pengine cluster add-remote dave=192.0.2.21
   Reboot one node after the other; 'roll --help' shows how to patch them:
@@ -91,20 +94,15 @@ pub(super) struct ClusterArgs {
 
 #[derive(Debug, Subcommand)]
 enum ClusterCommand {
+    #[command(flatten)]
+    Lifecycle(LifecycleCommand),
     /// Write corosync.conf and a new key on this machine, for a cluster of these nodes; existing files are kept as copies
     Init {
-        /// The cluster's name
-        #[arg(long, default_value = "cluster", value_parser = cluster_name)]
-        name: String,
+        #[command(flatten)]
+        cluster: NewCluster,
         /// Replace the configuration even if this machine is already in a cluster
         #[arg(long)]
         force: bool,
-        /// For two nodes: notice a lost node 3 seconds sooner, but fence a node after a network outage of only 2 seconds
-        #[arg(long)]
-        short_consensus: bool,
-        /// The nodes; add addresses, one for each link, if the names can't be resolved
-        #[arg(required = true, value_name = "NODE[=ADDRESS[,ADDRESS...]]")]
-        nodes: Vec<Node>,
     },
     /// Add this machine to a cluster: fetch its configuration and key, add this node, and update all other nodes
     Join {
@@ -118,7 +116,11 @@ enum ClusterCommand {
         force: bool,
     },
     /// Copy corosync.conf and the key of this machine to all other nodes
-    Propagate,
+    Propagate {
+        /// Also make the running corosync apply them
+        #[arg(long)]
+        reload: bool,
+    },
     /// Take a node out of the cluster for good: out of corosync's list on all other nodes, and out of the configuration
     Remove {
         /// The node's name; it must be off, or have left in order
@@ -228,7 +230,8 @@ impl ClusterArgs {
     /// Runs the command. Returns the exit status.
     pub(super) fn run(&self, socket: &SocketArg) -> Result<u8, CommandError> {
         match &self.command {
-            ClusterCommand::Init { name, force, short_consensus, nodes } => self.init(name, nodes, *force, *short_consensus),
+            ClusterCommand::Lifecycle(command) => command.run(&self.machines, socket, self.dry_run),
+            ClusterCommand::Init { cluster, force } => self.init(cluster, *force),
             ClusterCommand::Join { member, address, force } => self.join(member, address, *force),
             ClusterCommand::Remove { node } => self.remove(node, socket),
             ClusterCommand::AddRemote(args) => self.machines.with_members(|members| args.run(members, socket, self.dry_run)),
@@ -258,22 +261,25 @@ impl ClusterArgs {
             ClusterCommand::RestartDaemon => restart_daemon::run(&Steering::of(socket), self.dry_run),
             ClusterCommand::Doctor => return self.machines.with_members(doctor::run),
             ClusterCommand::Report(args) => self.machines.with_members(|members| args.run(members, socket, self.dry_run)),
-            ClusterCommand::Propagate => self.propagate(socket),
+            ClusterCommand::Propagate { reload } => self.propagate(socket, *reload),
         }?;
         Ok(0)
     }
 
-    fn propagate(&self, socket: &SocketArg) -> Result<(), CommandError> {
+    fn propagate(&self, socket: &SocketArg, reloads: bool) -> Result<(), CommandError> {
         let files = self.machines.folder(None).read()?;
         let nodes = parse(&files)?.nodes();
         let own = self.machines.own_node(&nodes)?;
         self.machines.folder(None).check_current(&files)?;
-        self.install(&files, &self.others(&nodes, own))?;
+        install(&files, &self.others(&nodes, own), self.dry_run)?;
+        if reloads {
+            return steps::act(self.dry_run, "reload corosync on all nodes", || self.machines.folder(None).reload());
+        }
         if self.dry_run || !socket.path().exists() {
             return Ok(());
         }
         print_line(
-            "Next: 'corosync-cfgtool -R'. Until then, corosync runs with its old files, and a node that reboots may not rejoin",
+            "Next: 'pengine cluster propagate --reload'. Until then, corosync runs with its old files, and a node that reboots may not rejoin",
         )
     }
 
@@ -281,26 +287,19 @@ impl ClusterArgs {
         let restore = args.open()?;
         self.machines.with_machines_of(&parse(restore.corosync())?.nodes(), |members| {
             let folders = Vec::from_iter(members.iter().map(|member| self.machines.folder(member.machine.address)));
-            restore.run(members, || self.install(restore.corosync(), &folders), self.dry_run)
+            restore.run(members, || install(restore.corosync(), &folders, self.dry_run), self.dry_run)
         })
     }
 
-    fn init(&self, name: &str, nodes: &[Node], is_forced: bool, has_short_consensus: bool) -> Result<(), CommandError> {
-        node::check(nodes).map_err(usage)?;
-        if has_short_consensus && nodes.len() != 2 {
-            let problem =
-                "--short-consensus is only for two nodes: with more, healthy nodes could drop out when another one fails";
-            return Err(CommandError::new(status::USAGE, problem));
-        }
-        self.machines.own_node(nodes)?;
+    fn init(&self, cluster: &NewCluster, is_forced: bool) -> Result<(), CommandError> {
+        let configuration = cluster.configuration()?.to_string();
+        self.machines.own_node(&cluster.nodes)?;
         let folder = self.machines.folder(None);
         if !is_forced && folder.current_configuration()?.is_some_and(|text| is_in_use(&text)) {
             return Err(self.already_in_cluster());
         }
-        let usual = Section::new(name, nodes);
-        let configuration = if has_short_consensus { usual.with_consensus_of_pair() } else { usual }.to_string();
         let files = Files { configuration, key: files::new_key()? };
-        self.install(&files, &[folder])?;
+        install(&files, &[folder], self.dry_run)?;
         let option = if self.machines.directory == Path::new(DIRECTORY) {
             String::new()
         } else {
@@ -338,14 +337,14 @@ impl ClusterArgs {
             return Err(CommandError::new(status::UNUSABLE, problem));
         }
         if is_member(&node, &nodes, member)? {
-            self.install(&files, &[self.machines.folder(None)])?;
+            install(&files, &[self.machines.folder(None)], self.dry_run)?;
         } else {
             check_links(&node, &nodes, member)?;
             configuration.add_node(&node);
             let files = Files { configuration: configuration.to_string(), ..files };
             let mut folders = vec![self.machines.folder(None)];
             folders.extend(self.others(&nodes, &node));
-            self.install(&files, &folders)?;
+            install(&files, &folders, self.dry_run)?;
             if self.dry_run {
                 print_line(&format!("Would reload the configuration of corosync on {member}"))?;
             } else {
@@ -388,7 +387,7 @@ impl ClusterArgs {
         let nodes = configuration.nodes();
         let mut folders = vec![self.machines.folder(None)];
         folders.extend(self.others(&nodes, own));
-        self.install(&Files { configuration: configuration.to_string(), ..files }, &folders)?;
+        install(&Files { configuration: configuration.to_string(), ..files }, &folders, self.dry_run)?;
         if configuration.has_quorum_flag("two_node") {
             print_line("Two nodes remain, so corosync.conf gets two_node")?;
         }
@@ -418,41 +417,6 @@ impl ClusterArgs {
     fn others<'a>(&'a self, nodes: &'a [Node], own: &Node) -> Vec<Folder<'a>> {
         nodes.iter().filter(|node| *node != own).map(|node| self.machines.folder(Some(node.address()))).collect()
     }
-
-    /// Installs files in all folders. If corosync refuses them on one machine, nothing changes on any.
-    fn install(&self, files: &Files, folders: &[Folder<'_>]) -> Result<(), CommandError> {
-        check_rights(folders)?;
-        let (directory, key) = (self.machines.directory.display(), files.key_name());
-        let key_path = self.machines.directory.join(&key).display().to_string();
-        if self.dry_run {
-            return folders.iter().try_for_each(|folder| match folder.address {
-                None => print_line(&format!(
-                    "Would write {key_path}, and {directory}/corosync.conf:\n{}",
-                    files.configuration.trim_end()
-                )),
-                Some(address) => print_line(&format!("Would copy corosync.conf and {key} to {address}")),
-            });
-        }
-        if let Err(failure) = folders.iter().try_for_each(|folder| folder.stage(files)) {
-            folders.iter().for_each(|folder| folder.discard(files));
-            return Err(failure);
-        }
-        folders.iter().try_for_each(|folder| {
-            folder.activate(files).map_err(|error| {
-                let next = "The nodes may now have different files. Fix this, and run 'pengine cluster propagate'";
-                CommandError::new(error.status, format_args!("{}. {next}", error.message))
-            })?;
-            match folder.address {
-                None => print_line(&format!("Wrote {directory}/corosync.conf and {key_path}")),
-                Some(address) => print_line(&format!("Copied corosync.conf and {key} to {address}")),
-            }
-        })
-    }
-}
-
-/// Fails unless all of these folders can be reached and changed.
-fn check_rights(folders: &[Folder<'_>]) -> Result<(), CommandError> {
-    rights::on_all(folders.iter().map(Folder::check_rights))?.into_iter().collect()
 }
 
 /// A node's names in corosync's list and in the cluster, given one of them. They differ if the node uses its host name.
@@ -487,13 +451,6 @@ fn usage(error: NodeError) -> CommandError {
 /// Corosync and ssh work in other directories than this command.
 fn absolute_path(text: &str) -> std::io::Result<PathBuf> {
     std::path::absolute(text)
-}
-
-/// Checks that corosync.conf can hold this cluster name.
-fn cluster_name(text: &str) -> Result<String, String> {
-    let is_word =
-        !text.is_empty() && !text.contains(|sign: char| sign.is_whitespace() || sign.is_control() || "{}#".contains(sign));
-    if is_word { Ok(text.to_owned()) } else { Err("a cluster name must be one word without braces and '#'".to_owned()) }
 }
 
 /// Whether a configuration may be in use. The sample in packages is not: other machines can't reach its only node.

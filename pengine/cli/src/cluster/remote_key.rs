@@ -11,7 +11,7 @@ use super::setup::Setup;
 /// Bundles mount exactly this file into their containers.
 pub(super) const PATH: &str = "/etc/pacemaker/authkey";
 /// The daemons use this key if they have none of their own. It lets its owner join the cluster, so it is never handed out.
-const FALLBACK: &str = "/etc/corosync/authkey";
+pub(super) const FALLBACK: &str = "/etc/corosync/authkey";
 
 /// The key, and whether to write it.
 pub(super) struct RemoteKey {

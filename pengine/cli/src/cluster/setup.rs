@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::super::CommandError;
 use super::machine::Machine;
 use super::rights;
+use super::units::QUORUM_DEVICE_UNIT;
 
 /// Prints lines of the form `name=value`.
 const SCRIPT: &str = include_str!("setup.sh");
@@ -99,6 +100,11 @@ impl Setup {
     /// Whether `corosync.conf` counts on the vote of a quorum device.
     pub(super) fn has_quorum_device(&self) -> bool {
         !self.text("quorum-device-file").is_empty()
+    }
+
+    /// Whether the quorum device gives this node its vote.
+    pub(super) fn has_vote_of_device(&self) -> bool {
+        self.is_active(QUORUM_DEVICE_UNIT) && self.number("votes-of-device").is_some_and(|votes| votes > 0)
     }
 
     /// Why `pengined` must not manage this machine as a remote node (REMOTE-40).

@@ -4,7 +4,7 @@ exec 2>/dev/null
 
 echo "user-id=$(id -u)"
 
-for unit in pengined pacemaker corosync corosync-qdevice sbd pengine-remoted pacemaker_remote; do
+for unit in pengined pacemaker corosync corosync-qdevice corosync-qnetd sbd pengine-remoted pacemaker_remote; do
   # Beside our tools, the unit of Pacemaker is only a stand-in.
   case $unit:$(readlink /usr/sbin/pacemakerd) in pacemaker:*pengined) continue ;; esac
   case $unit:$(readlink /usr/sbin/pacemaker-remoted) in pacemaker_remote:*pengine-remoted) continue ;; esac
@@ -22,6 +22,7 @@ for record in /var/lib/pengine/handover/*; do
   [ ! -e "$record" ] || echo "handover=$(basename "${record%.*}")"
 done
 [ ! -d /run/pengine-handover ] || echo "gate=closed"
+[ -z "$(find /var/lib/pengine/configuration -name 'generation-*.xml')" ] || echo "saved-configuration=yes"
 echo "pengine=$(command -v pengine)"
 echo "pengined-version=$(pengined --version | cut -d' ' -f2)"
 echo "pengined-program=$(readlink "/proc/$(systemctl show --property=MainPID --value pengined.service)/exe")"
@@ -54,12 +55,14 @@ key=$(sed -n 's/^[[:space:]]*keyfile:[[:space:]]*//p' /etc/corosync/corosync.con
 echo "corosync-files=$(cat /etc/corosync/corosync.conf "${key:-/etc/corosync/authkey}" | sha256sum)"
 echo "two-node-file=$(sed -n 's/^[[:space:]]*two_node:[[:space:]]*//p' /etc/corosync/corosync.conf | tail -n 1)"
 echo "two-node=$(corosync_value runtime.votequorum.two_node)"
+echo "node-id=$(corosync_value runtime.votequorum.this_node_id)"
 echo "quorum-device=$(corosync_value quorum.device.model)"
 echo "quorum-device-file=$(sed -n 's/^[[:space:]]*model:[[:space:]]*//p' /etc/corosync/corosync.conf | grep -x net)"
 votes=$(corosync-quorumtool -s)
 echo "$votes" | sed -n 's/^ *0  *\([0-9][0-9]*\)  *Qdevice.*/votes-of-device=\1/p'
 echo "$votes" | sed -n 's/^Total votes: *\([0-9]*\).*/votes-total=\1/p; s/^Quorum: *\([0-9]*\).*/votes-needed=\1/p'
 echo "$votes" | sed -n 's/^ *[0-9][0-9]*  *\([0-9][0-9]*\) .*(local).*/votes-own=\1/p'
+echo "$votes" | sed -n 's/^Quorate: *Yes.*/quorate=yes/p'
 echo "members=$(corosync-cmapctl runtime.members | sed -n 's/^runtime[.]members[.]\([0-9]*\)[.]status .* joined$/\1/p' | sort -n | paste -sd ' ')"
 compared='\(ring[0-9]_addr\|token\|consensus\|crypto_cipher\|crypto_hash\|cluster_name\)'
 echo "corosync-written=$(sed -n "s/^[[:space:]]*${compared}[[:space:]]*:[[:space:]]*\([^[:space:]]*\).*/\1:\2/p" /etc/corosync/corosync.conf | paste -sd ' ')"
@@ -86,6 +89,7 @@ sbd_setting() { setting "$1" /etc/default/sbd /etc/sysconfig/sbd; }
 disks=$(sbd_setting SBD_DEVICE)
 echo "sbd-disks=$disks"
 echo "sbd-options=$(sbd_setting SBD_OPTS)"
+echo "sbd-timeout-s=$(sbd_setting SBD_WATCHDOG_TIMEOUT)"
 echo "selinux-enforcing=$(cat /sys/fs/selinux/enforce)"
 echo "sbd-pacemaker=$(sbd_setting SBD_PACEMAKER)"
 if [ -n "$disks" ]; then

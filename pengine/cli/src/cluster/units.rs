@@ -13,7 +13,7 @@ use super::setup::Setup;
 /// It stops with corosync, but doesn't start with it.
 pub(super) const QUORUM_DEVICE_UNIT: &str = "corosync-qdevice";
 /// Once it is enabled, it starts and stops with corosync.
-const SBD_UNIT: &str = "sbd";
+pub(super) const SBD_UNIT: &str = "sbd";
 
 /// Enables the units that a restored configuration relies on.
 pub(super) fn enable_after_restore(member: Member<'_>, cib: &Cib) -> Result<(), CommandError> {
@@ -49,7 +49,7 @@ pub(super) fn take_over(from: Machine<'_>, joining: Member<'_>) -> Result<Vec<&'
 }
 
 /// A file that is replaced stays beside the new one, with `~` after its name. Somebody may have edited it for this machine.
-fn copy(from: Machine<'_>, to: Machine<'_>, paths: &[&str]) -> Result<(), CommandError> {
+pub(super) fn copy(from: Machine<'_>, to: Machine<'_>, paths: &[&str]) -> Result<(), CommandError> {
     to.run("tar --extract --backup=simple --file - --directory /", &from.pack(paths)?).map(drop)
 }
 

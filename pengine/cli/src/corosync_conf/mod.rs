@@ -1,5 +1,6 @@
 //! Reads and writes corosync.conf: sections with names and values. Lines that aren't changed stay as they were read.
 
+mod device;
 pub(crate) mod node;
 mod rejections;
 mod votes;
@@ -234,6 +235,10 @@ impl Section {
         self.sections("totem").filter_map(|totem| totem.value("keyfile")).last()
     }
 
+    pub(crate) fn cluster_name(&self) -> Option<&str> {
+        self.section("totem")?.value("cluster_name")
+    }
+
     pub(crate) fn id_of(&self, name: &str) -> Option<&str> {
         self.node_section(name)?.value("nodeid")
     }
@@ -254,9 +259,8 @@ impl Section {
 
     /// Whether both configurations are of the same cluster: they have the same cluster name and share a node.
     pub(crate) fn is_of_same_cluster(&self, other: &Self) -> bool {
-        let name = |all: &Self| all.section("totem").and_then(|totem| totem.value("cluster_name")).map(str::to_owned);
         let other_nodes = other.nodes();
-        name(self) == name(other) && self.nodes().iter().any(|node| other_nodes.contains(node))
+        self.cluster_name() == other.cluster_name() && self.nodes().iter().any(|node| other_nodes.contains(node))
     }
 
     fn node_sections(&self) -> impl Iterator<Item = &Self> {
@@ -287,8 +291,7 @@ impl Section {
 
     /// Removes a node with its votes.
     pub(crate) fn remove_node(&mut self, name: &str) {
-        let Some(node) = self.node_section(name) else { return };
-        let votes: u32 = node.value("quorum_votes").and_then(|votes| votes.parse().ok()).unwrap_or(1);
+        let Some(votes) = self.votes_of(name) else { return };
         if let Some(list) = self.section_mut("nodelist") {
             list.entries.retain(|entry| !matches!(entry, Entry::Section(_, node) if name_of(node) == Some(name)));
         }

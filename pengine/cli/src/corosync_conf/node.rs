@@ -62,8 +62,8 @@ impl Node {
         if !is_word(name, "-_.") {
             return Err(NodeError::Name(name.to_owned()));
         }
-        if let Some(wrong) = addresses.iter().find(|address| !is_word(address, "-_.:%")) {
-            return Err(NodeError::Address(wrong.clone()));
+        for text in &addresses {
+            address(text)?;
         }
         if addresses.len() > MAX_LINKS {
             return Err(NodeError::TooManyLinks(name.to_owned()));
@@ -94,6 +94,11 @@ impl Node {
         };
         self.addresses.iter().all(|address| is_loopback(address))
     }
+}
+
+/// Checks that a text is an IP address or a host name.
+pub(crate) fn address(text: &str) -> Result<String, NodeError> {
+    if is_word(text, "-_.:%") { Ok(text.to_owned()) } else { Err(NodeError::Address(text.to_owned())) }
 }
 
 /// Returns the host name of this machine.

@@ -23,8 +23,13 @@ impl Section {
         Some(Counting { expected, needed, weights: weights.collect(), tie_breaker, device, watchdog_ms: None })
     }
 
+    /// The votes of a node in the list.
+    pub(crate) fn votes_of(&self, name: &str) -> Option<u32> {
+        Some(self.node_section(name)?.votes("quorum_votes").unwrap_or(1))
+    }
+
     /// The device that this section describes, in a cluster of so many nodes.
-    fn device_for(&self, nodes: usize) -> Device {
+    pub(super) fn device_for(&self, nodes: usize) -> Device {
         let is_last_man = self.section("net").and_then(|net| net.value("algorithm")) == Some("lms");
         let usual = if is_last_man { u32::try_from(nodes.saturating_sub(1)).unwrap_or(u32::MAX) } else { 1 };
         let sync_ms = self.number("sync_timeout").unwrap_or(Device::USUAL_SYNC_MS);

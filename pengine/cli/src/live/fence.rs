@@ -1,6 +1,6 @@
 //! Waits for the result of `pengine node fence`, and asks for confirmation before `pengine node confirm-off`.
 
-use std::io::{self, BufRead, IsTerminal, Write};
+use std::io::{self, IsTerminal, Write};
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -13,6 +13,7 @@ use signal_hook::iterator::Signals;
 
 use super::super::CommandError;
 use super::super::output::print_warning;
+use super::super::question::require_typed_yes;
 use super::super::status as exit;
 use super::change::{ChangeArgs, confirm};
 use super::health::verdict_over;
@@ -173,14 +174,7 @@ pub(super) fn confirm_off(daemon: &Daemon, node: &str) -> Result<(), CommandErro
     let question = format!(
         "{node} will be treated as fenced, and what ran there{names} will be started on other nodes.\n\
          If {node} still runs, its resources will run on two nodes at once, which can destroy their data.\n\
-         Have you made sure that its power is off? Type 'yes' to go on: "
+         Have you made sure that its power is off?"
     );
-    let unreadable = |error: io::Error| CommandError::new(exit::UNREADABLE, format_args!("can't read the answer: {error}"));
-    io::stderr().write_all(question.as_bytes()).map_err(unreadable)?;
-    let mut answer = String::new();
-    io::stdin().lock().read_line(&mut answer).map_err(unreadable)?;
-    if answer.trim().eq_ignore_ascii_case("yes") {
-        return Ok(());
-    }
-    Err(CommandError::new(exit_status::FAILED, "nothing was changed"))
+    require_typed_yes(&question)
 }

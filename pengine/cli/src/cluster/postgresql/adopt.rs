@@ -11,7 +11,8 @@ use pengine_postgresql::{Instance, Settings};
 
 use super::super::machine::Member;
 use super::super::patience::incomplete;
-use super::database::{AGENT, Database, PATIENCE, Site, agent_of, new_password, refusal, refuse_if_any};
+use super::super::steps::{refusal, refuse_if_any};
+use super::database::{AGENT, Database, PATIENCE, Site, agent_of, new_password};
 use crate::CommandError;
 
 pub(super) fn run(site: &Site<'_>, resource: &str) -> Result<(), CommandError> {

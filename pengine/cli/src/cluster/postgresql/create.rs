@@ -10,7 +10,8 @@ use pengine_postgresql::setup::{Facts, Step};
 use pengine_postgresql::{Instance, Settings};
 
 use super::super::machine::Member;
-use super::database::{Database, Site, new_password, refusal, refuse_if_any};
+use super::super::steps::{refusal, refuse_if_any};
+use super::database::{Database, Site, new_password};
 use crate::CommandError;
 
 #[derive(Debug, Args)]

@@ -15,8 +15,9 @@ use serde::de::DeserializeOwned;
 use super::super::corosync_check::quote;
 use super::super::files::new_key;
 use super::super::machine::Member;
-use super::super::patience::{Patience, Progress, incomplete, items};
+use super::super::patience::{Patience, Progress, incomplete};
 use super::super::print_line;
+use super::super::steps::{act, refusal};
 use crate::CommandError;
 use crate::live::steering::Steering;
 
@@ -43,19 +44,6 @@ pub(super) struct Database<'a> {
     pub(super) instance: Instance,
 }
 
-pub(super) fn refusal(reason: impl Display) -> CommandError {
-    incomplete(format_args!("nothing was changed, because {reason}"))
-}
-
-/// Fails with all obstacles, if there are any.
-pub(super) fn refuse_if_any(obstacles: Vec<String>) -> Result<(), CommandError> {
-    match obstacles.as_slice() {
-        [] => Ok(()),
-        [only] => Err(refusal(only)),
-        _ => Err(incomplete(format_args!("nothing was changed, for these reasons:{}", items(obstacles)))),
-    }
-}
-
 pub(super) fn new_password() -> Result<String, CommandError> {
     let mut password = String::new();
     for byte in new_key()?.into_iter().take(24) {
@@ -68,6 +56,14 @@ pub(super) fn new_password() -> Result<String, CommandError> {
 pub(super) fn agent_of(primitive: ConfiguredResource<'_>) -> String {
     let parts = ["class", "provider", "type"].into_iter().filter_map(|name| primitive.agent_element().attr(name));
     parts.collect::<Vec<_>>().join(":")
+}
+
+/// The ids of the primitives with our agent.
+pub(in crate::cluster) fn databases(cib: &Cib) -> Vec<&str> {
+    let all = cib.section("resources").into_iter().flat_map(ElementRef::descendants);
+    all.filter(|at| at.name() == "primitive" && agent_of(ConfiguredResource::of(*at)) == AGENT)
+        .filter_map(ElementRef::id)
+        .collect()
 }
 
 impl<'a> Site<'a> {
@@ -107,13 +103,7 @@ impl<'a> Site<'a> {
 
     /// Says what is done, and does it unless this is a dry run.
     pub(super) fn act(&self, what: impl Display, work: impl FnOnce() -> Result<(), CommandError>) -> Result<(), CommandError> {
-        if self.is_dry_run {
-            return print_line(&format!("Would {what}"));
-        }
-        print_line(&format!("Step: {what}"))?;
-        work().map_err(|error| {
-            CommandError::new(error.status, format_args!("{}\nFix this, and run the same command again", error.message))
-        })
+        act(self.is_dry_run, what, work)
     }
 }
 

@@ -12,6 +12,7 @@ use pengine_postgresql::setup::Task;
 
 use self::create::CreateArgs;
 use self::database::Site;
+pub(super) use self::database::databases;
 use super::patience::incomplete;
 use super::{Machines, print_line};
 use crate::corosync_conf::node::Node;

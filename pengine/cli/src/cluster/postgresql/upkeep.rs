@@ -11,7 +11,8 @@ use pengine_postgresql::{Instance, InvalidSettings};
 
 use super::super::machine::Member;
 use super::super::print_line;
-use super::database::{Database, new_password, refusal, refuse_if_any};
+use super::super::steps::{refusal, refuse_if_any};
+use super::database::{Database, new_password};
 use crate::CommandError;
 use crate::live::steering::confirm;
 

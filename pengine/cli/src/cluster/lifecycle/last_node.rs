@@ -1,0 +1,216 @@
+//! `pengine cluster go-on-alone` and `return-to-normal`.
+//!
+//! Only the running corosync is changed, and not its file. So a node that reboots has no quorum until somebody confirms again that the
+//! others are off.
+
+use std::io::{self, IsTerminal as _};
+use std::time::{Duration, Instant};
+use std::{slice, thread};
+
+use pengine::Settings;
+use pengine::fencing::FenceSetup;
+use pengine_control::{Change, NodeChange};
+use pengine_controller::verdict::IssueKind;
+
+use super::super::machine::Machine;
+use super::super::patience::{Patience, Progress, incomplete};
+use super::super::postgresql::databases;
+use super::super::print_line;
+use super::super::setup::Setup;
+use super::super::steps::{act, refuse_if_any};
+use super::daemons::PATIENCE;
+use super::host::{HERE, Host, inspect, is_host_key_refused, names};
+use super::running::RunningCluster;
+use crate::question::require_typed_yes;
+use crate::{CommandError, real_now, status};
+
+/// How long fence devices get, before the user's word counts instead.
+const TIME_FOR_FENCING: Duration = Duration::from_secs(60);
+/// How long the resources may take to start.
+const RECOVERY: Patience = Patience(Duration::from_secs(30 * 60));
+/// How long corosync may take to count the votes again.
+const RECOUNT: Duration = Duration::from_secs(2);
+/// The exit status of ssh if it has run no command.
+const SSH_FAILED: i32 = 255;
+
+pub(super) fn go_on_alone(cluster: &RunningCluster, is_confirmed: bool) -> Result<(), CommandError> {
+    let absent = Vec::from_iter(cluster.hosts.iter().filter(|host| !host.is_here && !host.is_online(&cluster.status)));
+    if cluster.status.have_quorum && !absent.iter().any(|host| host.is_lost(&cluster.status)) {
+        print_line("Nothing to do: the cluster has quorum, and waits for no fencing")?;
+        return if absent.is_empty() { Ok(()) } else { advise(cluster) };
+    }
+    let others = names(absent.iter().copied());
+    print_line(&format!("Checking that there is no answer from {others}"))?;
+    refuse_if_any(running_machines(&absent)?)?;
+    if !is_confirmed && !cluster.is_dry_run {
+        confirm(&others)?;
+    }
+    act(cluster.is_dry_run, format_args!("give the cluster quorum without {others}"), || gain_quorum(cluster))?;
+    act(cluster.is_dry_run, format_args!("fence {others}, or rely on your confirmation where fencing fails"), || {
+        let began = Instant::now();
+        PATIENCE.wait(|| settle(cluster, &absent, began.elapsed() > TIME_FOR_FENCING))
+    })?;
+    act(cluster.is_dry_run, "wait for the resources", || RECOVERY.rest(&cluster.steering).map(drop))?;
+    cluster.conclude(&format!("The cluster goes on without {others}. 'pengine status' shows what runs"))?;
+    if cluster.is_dry_run { Ok(()) } else { advise(cluster) }
+}
+
+fn advise(cluster: &RunningCluster) -> Result<(), CommandError> {
+    for database in databases(&cluster.cib) {
+        print_line(&format!(
+            "The database {database} accepts no write without a majority of its nodes. To lift that, run 'pengine postgresql go-on-alone \
+             {database} {}'",
+            cluster.own.name
+        ))?;
+    }
+    print_line(
+        "When the other machines and the network are repaired, boot them one at a time, and run 'pengine cluster return-to-normal'",
+    )
+}
+
+/// A sentence for each machine that answers on one of its links. Silence proves nothing, so the user is asked all the same.
+fn running_machines(hosts: &[&Host]) -> Result<Vec<String>, CommandError> {
+    thread::scope(|scope| {
+        let mut calls = Vec::new();
+        for host in hosts {
+            for address in &host.node.addresses {
+                calls.push((host, address, scope.spawn(move || answers(address))));
+            }
+        }
+        let mut found = Vec::new();
+        for (host, address, call) in calls {
+            if call.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))? {
+                found
+                    .push(format!("{} is not off: it answers at {address}. Start the cluster there, or power it off", host.name));
+            }
+        }
+        Ok(found)
+    })
+}
+
+/// A machine that refuses the login runs, too.
+fn answers(address: &str) -> Result<bool, CommandError> {
+    let output = Machine { address: Some(address) }.shell("true", b"")?;
+    let errors = String::from_utf8_lossy(&output.stderr);
+    Ok(output.status.code() != Some(SSH_FAILED) || is_host_key_refused(&errors) || errors.contains("Permission denied ("))
+}
+
+fn confirm(others: &str) -> Result<(), CommandError> {
+    if !io::stdin().is_terminal() {
+        let problem = format_args!(
+            "nothing was changed, because there is no terminal to ask for confirmation. Add --yes if you have made sure that the power of \
+             {others} is off"
+        );
+        return Err(CommandError::new(status::USAGE, problem));
+    }
+    require_typed_yes(&format!(
+        "The cluster will go on without {others}, and start what ran there.\n\
+         If a machine is only unreachable, its resources will run on two nodes at once, which can destroy their data.\n\
+         If a replica here is outdated, promoting it loses the newer writes.\n\
+         Have you made sure that the power of {others} is off, and stays off?"
+    ))
+}
+
+/// Tries the mildest change first.
+fn gain_quorum(cluster: &RunningCluster) -> Result<(), CommandError> {
+    if is_quorate(&Setup::of(HERE)?) {
+        return Ok(());
+    }
+    // This also resets the votes, so it must come before they are changed.
+    let setup = recount("corosync-cmapctl -s quorum.cancel_wait_for_all u8 1")?;
+    if is_quorate(&setup) {
+        return Ok(());
+    }
+    let unknown = || incomplete("corosync doesn't tell its votes");
+    let (present, own) = setup.number("votes-total").zip(setup.number("votes-own")).ok_or_else(unknown)?;
+    if is_quorate(&recount(&format!("corosync-quorumtool -e {present}"))?) {
+        return Ok(());
+    }
+    // Corosync always expects the votes of a device, even of one that is down. The remaining nodes have to outweigh them.
+    if let Some(device) = cluster.configuration.counting().and_then(|counting| counting.device) {
+        let votes = own + (u64::from(device.votes) + 1).saturating_sub(present);
+        if is_quorate(&recount(&format!("corosync-quorumtool -v {votes}"))?) {
+            return Ok(());
+        }
+    }
+    // A reload takes the changed votes back.
+    cluster.own.folder().reload()?;
+    Err(incomplete(
+        "corosync still gives no quorum. With both a quorum device and wait_for_all, it insists on the device's vote. Start the device's \
+         server, or remove wait_for_all from corosync.conf here and restart corosync",
+    ))
+}
+
+/// Runs a command that changes the votes. Returns the state when there is quorum, or when corosync has had time to count.
+fn recount(command: &str) -> Result<Setup, CommandError> {
+    HERE.text(command)?;
+    let began = Instant::now();
+    loop {
+        let is_late = began.elapsed() > RECOUNT;
+        let setup = Setup::of(HERE)?;
+        if is_late || is_quorate(&setup) {
+            return Ok(setup);
+        }
+        thread::sleep(RECOUNT / 4);
+    }
+}
+
+fn is_quorate(setup: &Setup) -> bool {
+    setup.text("quorate") == "yes"
+}
+
+/// Confirms the lost nodes that can't be fenced. Fencing goes first, because it also protects a user who was wrong.
+fn settle(cluster: &RunningCluster, absent: &[&Host], is_overdue: bool) -> Result<Progress<()>, CommandError> {
+    let status = cluster.steering.status()?;
+    if !status.have_quorum {
+        return Ok(Err("the daemon has no quorum yet".to_owned()));
+    }
+    let lost = Vec::from_iter(absent.iter().copied().filter(|host| host.is_lost(&status)));
+    if lost.is_empty() {
+        return Ok(Ok(()));
+    }
+    let fencing = FenceSetup::read(&cluster.steering.cib()?, &Settings { now: real_now(), ..Settings::default() });
+    let verdict = cluster.steering.verdict()?;
+    for Host { name, .. } in &lost {
+        let is_failure = |kind: &IssueKind| matches!(kind, IssueKind::FailedFencing { failure, .. } if failure.node == *name);
+        if is_overdue || fencing.is_unfenceable(name) || verdict.issues().iter().any(|issue| is_failure(&issue.what)) {
+            print_line(&format!("{name} could not be fenced, so it counts as off, as you have confirmed"))?;
+            cluster.steering.change(Change::Node { node: name.clone(), change: NodeChange::ConfirmOff })?;
+        }
+    }
+    Ok(Err(format!("the cluster is fencing {}", names(lost))))
+}
+
+pub(super) fn return_to_normal(cluster: &RunningCluster) -> Result<(), CommandError> {
+    let setups = inspect(&cluster.hosts).map_err(|error| {
+        let next =
+            "All nodes must be up. If a machine is lost for good, see 'pengine cluster replace' and 'pengine cluster remove'";
+        CommandError::new(error.status, format_args!("{}\n{next}", error.message))
+    })?;
+    let mut obstacles = Vec::new();
+    for (host, setup) in &setups {
+        if host.configuration_in_use()?.is_none() {
+            obstacles.push(format!("{0} is a blank machine. Run 'pengine cluster replace {0}' first", host.name));
+            continue;
+        }
+        obstacles.extend(host.obstacles_to_start(setup, true));
+        obstacles.extend(cluster.difference(host, |_| ())?);
+    }
+    refuse_if_any(obstacles)?;
+
+    // Two nodes that start together, and can't reach this one, would have a majority of their own.
+    for host in cluster.hosts.iter().filter(|host| !host.is_online(&cluster.status)) {
+        cluster.daemons(slice::from_ref(host)).start_now(&cluster.steering)?;
+    }
+    if setups.iter().any(|(host, setup)| cluster.has_raised_votes(host, setup)) && cluster.configuration.has_device() {
+        let daemons = cluster.daemons(&cluster.hosts);
+        daemons.start_device()?;
+        daemons.await_device().map_err(|error| {
+            let next = "Without that vote, corosync would lose quorum while it counts again. If the device's server is lost for good, run \
+                        'pengine cluster stop' and 'pengine cluster start' instead";
+            CommandError::new(error.status, format_args!("{}\n{next}", error.message))
+        })?;
+    }
+    cluster.reload()?;
+    cluster.conclude("All nodes are online, and quorum needs the usual votes again")
+}
