@@ -33,8 +33,8 @@ def make_cluster(site: Site, fence_agent: str, options: str = "") -> None:
     site.run("alice", "pengine cluster propagate")
     for name in ALL:
         # The image has the packages, but doesn't start the server.
-        site.run(name, f"echo PENGINED_OPTIONS={options} >/etc/default/pengined; pg_ctlcluster 17 main start")
-    site.follow_guide("Start it", *ALL, only=slice(1, None))
+        site.run(name, "pg_ctlcluster 17 main start")
+    site.start_daemons(*ALL, options=options)
     site.wait_for("alice", ALL_ONLINE)
     site.run("alice", f"pengine configure primitive power stonith:{fence_agent} pcmk_host_list=alice,bob,carol")
 

@@ -20,10 +20,11 @@ class Dress:
         return name if self.is_plain else f"Prod-Database-Rack17-{name.title()}.Adelaide.Example.ORG"
 
     def put_on(self, text: str) -> str:
-        if not self.is_plain and text.startswith("pengine cluster init"):
+        if not self.is_plain and re.search("^pengine cluster init|pengine cluster (create|add) ", text):
             text = text.replace("--name web", "--name Production-Web_South-Australia")
             text, nodes = re.subn(r"=192\.0\.2\.(\d+)", r"\g<0>,198.51.100.\1", text)
-            text += f"; {EDIT.format(nodes)} /etc/corosync/corosync.conf"
+            if text.startswith("pengine cluster init"):
+                text += f"; {EDIT.format(nodes)} /etc/corosync/corosync.conf"
         return re.sub(rf"\b({'|'.join(NAMES)})\b", lambda found: self.node_name(found[0]), text)
 
     def take_off(self, text: str) -> str:

@@ -82,6 +82,33 @@ class Site:
             self.run(name, "cd /root/.ssh; install -m 600 /shared/key id_ed25519; cp /shared/key.pub authorized_keys")
             self.run(name, "echo StrictHostKeyChecking accept-new >/root/.ssh/config")
 
+    def write_corosync_files(self) -> None:
+        """For alice and bob. Unlike `cluster create`, this lets the dress edit corosync.conf before it is used."""
+        self.run("alice", "pengine cluster init --name web alice=192.0.2.1 bob=192.0.2.2")
+        self.run("alice", "pengine cluster propagate")
+
+    def start_daemons(self, *names: str, options: str = "") -> None:
+        for name in names:
+            self.run(name, f"echo PENGINED_OPTIONS={options} >/etc/default/pengined")
+            self.run(name, "systemctl enable corosync pengined; systemctl add-wants pengined.service corosync.service")
+        for name in names:
+            self.run(name, "systemctl restart corosync pengined")
+
+    def refused(self, name: str, command: str, *words: str) -> None:
+        """Run a command that has to fail with these words."""
+        said = self.attempt(name, command)
+        print(f"{time.strftime('%T')} {name}$ {command}\n{said.stdout}", flush=True)
+        self.expect(said.returncode and all(word in said.stdout for word in words), f"{command}: {said.stdout}")
+
+    def interrupt(self, name: str, command: str, words: str) -> None:
+        """Kill a command and its children as soon as it has printed these words."""
+        self.run(
+            name,
+            f""": >/root/output; setsid {command} >/root/output 2>&1 &
+            until grep --quiet '{words}' /root/output; do kill -0 $! || ! cat /root/output || exit 1; sleep 0.01; done
+            kill -KILL -- -$!; wait $! || status=$?; cat /root/output; [ "$status" = 137 ]""",
+        )
+
     def reboot(self, name: str) -> None:
         self.machines("off", name)
         self.machines("up", name)

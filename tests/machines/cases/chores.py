@@ -37,8 +37,8 @@ WATCHED = "journalctl --quiet --unit pengined --grep 'waits for the regular moni
 
 def start_cluster(site):
     site.boot(*BOTH)
-    site.follow_guide("Make a cluster", "alice")
-    site.follow_guide("Start it", *BOTH)
+    site.write_corosync_files()
+    site.start_daemons(*BOTH)
     for name in BOTH:
         site.run(
             name, "sed -i 's/80$/8080/; s/:80>/:8080>/' /etc/apache2/{ports.conf,sites-available/000-default.conf}"

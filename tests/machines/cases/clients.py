@@ -1,6 +1,6 @@
 """pcs and crmsh are installed beside a running cluster. Each then runs the guide's web service."""
 
-from cases.guide import BOTH, FOLDERS, ONLINE, PAGE, server
+from cases.guide import BOTH, FOLDERS, ONLINE, PAGE, WEB_SERVICE, server
 
 INSTALL = "apt-get install --yes --no-install-recommends"
 ADDRESS = "ocf:heartbeat:IPaddr2 {}ip=192.0.2.8 cidr_netmask=24 op monitor interval=10s"
@@ -27,10 +27,10 @@ def start_cluster(site):
     for name in BOTH:
         site.run(name, "dpkg --purge pacemaker pacemaker-cli-utils resource-agents-paf sbd >/dev/null")
         site.run(name, FOLDERS)
-    site.follow_guide("Make a cluster", "alice")
-    site.follow_guide("Start it", *BOTH)
+    site.write_corosync_files()
+    site.start_daemons(*BOTH)
     site.wait_for("alice", ONLINE)
-    site.follow_guide("Run a web service", "alice", only=slice(-1))
+    site.run("alice", WEB_SERVICE)
     site.run("alice", "pengine configure primitive power stonith:fence_note pcmk_host_list=alice,bob")
     site.run("alice", "pengine property fencing-enabled=true --wait")
     site.wait_for("bob", PAGE)

@@ -25,12 +25,12 @@ SCORE = "/var/lib/pengine/tools/crm_attribute --name master-db --lifetime foreve
 def start_cluster(site):
     site.boot(*ALL)
     install_database(site, ALL, SYNCHRONOUS)
-    site.follow_guide("Make a cluster", "alice")
-    site.follow_guide("Start it", "alice", "bob")
+    site.write_corosync_files()
+    site.start_daemons("alice", "bob")
     site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")
     addresses = "192.0.2.3" if site.dress.is_plain else "192.0.2.3,198.51.100.3"
     site.run("carol", f"pengine cluster join 192.0.2.1 --here carol --address {addresses}")
-    site.follow_guide("Start it", "carol")
+    site.start_daemons("carol")
     site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob carol'")
     site.write("cluster.crm", CONFIG.format(bin=site.run("alice", "echo /usr/lib/postgresql/*/bin"), data=DATA))
     site.run("alice", f"{SCORE} --node alice --update 1; pengine configure load update /shared/cluster.crm")

@@ -1,4 +1,4 @@
-"""Two machines follow the guide with the last release. Then they are upgraded, rebooted, lose power, and are purged."""
+"""Two machines run a web service with the last release. They are upgraded, rebooted, lose power, and are purged."""
 
 NEEDS_RELEASE = True
 BOTH = ["alice", "bob"]
@@ -6,6 +6,13 @@ ONLINE = "pengine crm_mon -1 | grep 'Online: . alice bob'"
 PAGE = "curl --silent --max-time 1 http://192.0.2.8/ | grep hello"
 FOLDERS = """mkdir -p /srv/web/exported /srv/web/htdocs; echo hello >/srv/web/exported/index.html
 sed s/192.168.1.8/192.0.2.8/ /shared/nginx.conf >/srv/web/nginx.conf"""
+# Together with the way in which the cluster is made, these are the commands of the tutorial of 0.1.3.
+WEB_SERVICE = """pengine configure primitive address IPaddr2 ip=192.0.2.8 cidr_netmask=24
+pengine configure primitive pages Filesystem device=/srv/web/exported directory=/srv/web/htdocs \\
+  fstype=none options=bind force_unmount=safe
+pengine configure primitive server nginx configfile=/srv/web/nginx.conf httpd=/usr/sbin/nginx
+pengine configure group web address pages server
+pengine property fencing-enabled=false"""
 
 LOG_IN = """jar=$(mktemp); get() {{ curl --silent --location --cookie $jar --cookie-jar $jar "$@"; }}
 token=$(get http://127.0.0.1:7630/ | grep --only-matching --perl-regexp 'name="token" value="\\K[^"]*')
@@ -25,15 +32,16 @@ def both_online(site):
     site.wait_for("alice", "pengine resource start web --wait")
 
 
-def follow_the_guide(site):
-    site.follow_guide("Make a cluster", "alice")
-    site.follow_guide("Start it", *BOTH)
+def build_web_cluster(site):
+    site.write_corosync_files()
+    site.start_daemons(*BOTH)
     for name in BOTH:
         site.run(name, FOLDERS)
     site.wait_for("alice", ONLINE)
-    site.follow_guide("Run a web service", "alice", only=slice(-1))
+    site.run("alice", WEB_SERVICE)
     both_online(site)
-    site.follow_guide("Try it", "alice", only=slice(1, None))
+    site.run("alice", "pengine node standby alice; pengine node online alice")
+    site.run("alice", "pengine configure rsc_defaults resource-stickiness=100")
     site.run("alice", "pengine configure primitive power stonith:fence_note pcmk_host_list=alice,bob")
     site.run("alice", "pengine property fencing-enabled=true --wait")
     site.wait_for("bob", PAGE)
@@ -104,5 +112,5 @@ def purge(site):
 
 def steps(site):
     site.boot(*BOTH, packages="released", named_as_nodes=True)
-    for part in [follow_the_guide, upgrade, failures, console, doctor, purge]:
+    for part in [build_web_cluster, upgrade, failures, console, doctor, purge]:
         part(site)

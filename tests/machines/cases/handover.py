@@ -65,7 +65,7 @@ def install_database(site, names, settings=""):
 
 
 def start_pacemaker(site):
-    site.follow_guide("Make a cluster", "alice")
+    site.write_corosync_files()
     for name in BOTH:
         site.run(name, "systemctl restart corosync; systemctl enable --now pacemaker")
     site.wait_for("alice", "crm_mon -1 | grep 'Online: . alice bob'")

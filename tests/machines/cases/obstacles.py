@@ -2,8 +2,7 @@
 
 import time
 
-from cases.guide import BOTH, both_online, follow_the_guide, server
-from common import CHECKOUT
+from cases.guide import BOTH, both_online, build_web_cluster, server
 
 INSTALL = "apt-get install --yes --no-install-recommends"
 UNIT = "[Service]\nExecStart=/usr/local/bin/shop infinity\n"
@@ -69,16 +68,10 @@ OBSTACLES = {
 
 def add_quorum_device(site):
     site.boot("judge", packages=None)
-    site.run("judge", f"{INSTALL} corosync-qnetd; systemctl enable --now corosync-qnetd")
+    site.run("judge", f"{INSTALL} corosync-qnetd")
     for name in BOTH:
         site.run(name, f"{INSTALL} corosync-qdevice")
-    guide = (CHECKOUT / "docs/cluster-setup.md").read_text()
-    section = guide.split("## Add a quorum device")[1].split("```text\n")[1].split("```")[0]
-    site.write("quorum", section.replace("192.0.2.50", "192.0.2.3").replace("required", "off"))
-    site.run("alice", "cd /etc/corosync; sed -i '/^quorum {/,/^}/d' corosync.conf; cat /shared/quorum >>corosync.conf")
-    site.run("alice", "pengine cluster propagate; pengine cluster stop --yes; pengine cluster start")
-    for name in BOTH:
-        site.run(name, "systemctl enable --now corosync-qdevice")
+    site.run("alice", "pengine cluster add-quorum-device 192.0.2.3")
 
 
 def add_services(site):
@@ -139,7 +132,7 @@ def measure_cost(site, active, spare):
 
 def steps(site):
     site.boot(*BOTH)
-    follow_the_guide(site)
+    build_web_cluster(site)
     add_quorum_device(site)
     add_services(site)
     before = active, _ = server(site)

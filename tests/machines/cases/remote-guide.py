@@ -13,8 +13,8 @@ def steps(site):
 
     site.boot(*BOTH)
     site.boot("dave", packages=None)
-    site.follow_guide("Make a cluster", "alice")
-    site.follow_guide("Start it", *BOTH)
+    site.write_corosync_files()
+    site.start_daemons(*BOTH)
     site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")
     site.run("alice", "pengine configure primitive power stonith:fence_note params pcmk_host_list=alice,bob,dave")
     refusal = site.attempt("alice", "pengine cluster add-remote dave=192.0.2.3")

@@ -45,7 +45,7 @@ def start_pacemaker(site):
     site.run(
         "dave", "apt-get install --yes --no-install-recommends pacemaker-remote; cp /usr/sbin/pacemaker-remoted /shared"
     )
-    site.follow_guide("Make a cluster", "alice")
+    site.write_corosync_files()
     site.run("dave", f"rm -f /etc/pacemaker/authkey; echo {TLS} >>/etc/default/pacemaker")
     site.run("alice", "pengine cluster remote-key 192.0.2.3")
     site.run("dave", "systemctl enable pacemaker_remote; systemctl restart pacemaker_remote")

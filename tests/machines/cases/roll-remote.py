@@ -9,8 +9,8 @@ ON_DAVE = "ls /run/resource-agents/Dummy-worker.state"
 def steps(site):
     site.boot(*BOTH)
     site.boot("dave", packages=None)
-    site.follow_guide("Make a cluster", "alice")
-    site.follow_guide("Start it", *BOTH)
+    site.write_corosync_files()
+    site.start_daemons(*BOTH)
     site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")
     site.run("alice", "pengine configure primitive power stonith:fence_note params pcmk_host_list=alice,bob,dave")
     site.run("dave", "apt-get remove --yes pacemaker pacemaker-remote pacemaker-cli-utils")

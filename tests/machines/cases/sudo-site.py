@@ -27,8 +27,8 @@ def refused(site, command, words):
 
 def build(site):
     boot(site)
-    site.follow_guide("Make a cluster", "alice")
-    site.follow_guide("Start it", *BOTH)
+    site.write_corosync_files()
+    site.start_daemons(*BOTH)
     site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")
     site.write("cluster.crm", CONFIG)
     site.run("alice", "pengine configure apply /shared/cluster.crm --wait; pengine cluster remote-key")
@@ -47,10 +47,10 @@ def patch(site):
 
 def split(site):
     """A node restarts with a key that the other one has not loaded."""
-    site.run("alice", "corosync-keygen; pengine cluster propagate | grep 'cfgtool -R'")
+    site.run("alice", "corosync-keygen; pengine cluster propagate | grep 'propagate --reload'")
     site.run("bob", "systemctl restart corosync")
     refused(site, "pengine cluster doctor", "the cluster is split")
-    site.run("alice", "corosync-cfgtool -R")
+    site.run("alice", "pengine cluster propagate --reload")
     site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob'")
 
 

@@ -20,7 +20,7 @@ def stage_incident(site):
     site.boot(*ALL)
     site.run("alice", "pengine cluster init alice=192.0.2.1 bob=192.0.2.2 carol=192.0.2.3")
     site.run("alice", "pengine cluster propagate")
-    site.follow_guide("Start it", *ALL)
+    site.start_daemons(*ALL)
     site.wait_for("alice", "pengine crm_mon -1 | grep 'Online: . alice bob carol'")
     site.write("cluster.crm", CONFIG)
     site.run("alice", "pengine configure load update /shared/cluster.crm --force --wait")

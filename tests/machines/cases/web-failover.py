@@ -1,11 +1,11 @@
-"""The guide's web service survives a power loss of its node, and then one of the other node."""
+"""A web service survives a power loss of its node, and then one of the other node."""
 
-from cases.guide import BOTH, PAGE, both_online, follow_the_guide, server
+from cases.guide import BOTH, PAGE, both_online, build_web_cluster, server
 
 
 def steps(site):
     site.boot(*BOTH)
-    follow_the_guide(site)
+    build_web_cluster(site)
     lost = []
     for _ in BOTH:
         lost.append(server(site)[0])
