@@ -2,6 +2,8 @@
 //!
 //! With `PENGINE_BLESS=1` in the environment, the tests write the pages again.
 
+mod command_reference;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -166,21 +168,12 @@ fn the_reference_has_all_metrics() {
 
 #[test]
 fn the_reference_has_the_exit_statuses_of_the_help() {
-    let statuses = |command: &str| {
-        let help = run(&format!("{command} --help"), None);
-        Some(help[help.find("Exit status")?..].trim_end().to_owned())
-    };
-    let offline = ["explain", "audit", "check", "test", "history", "convert", "report", "agent", "console"];
-    let row = |command: &str| {
-        let text = statuses(command)?.split("\n\n").next()?.split_whitespace().collect::<Vec<_>>().join(" ");
-        Some(format!("| `pengine {command}` | {} |\n", text.split_once(": ")?.1))
-    };
-    let rows: String = offline.into_iter().filter_map(row).collect();
-    let live = statuses("").unwrap();
-    compare_end(
-        "exit-codes.md",
-        &format!(
-            "\n## Commands for a running cluster\n\n```text\n{live}\n```\n\n## Other commands\n\n| Command | Exit statuses |\n|---|---|\n{rows}"
-        ),
-    );
+    let help = run("--help", None);
+    let statuses = help[help.find("Exit status").unwrap()..].trim_end();
+    compare_end("exit-codes.md", &format!("\n## Commands for a running cluster\n\n```text\n{statuses}\n```\n"));
+}
+
+#[test]
+fn the_reference_has_the_help_of_all_commands() {
+    compare_end("commands.md", &command_reference::reference());
 }
