@@ -42,7 +42,13 @@ fn lacks(cluster: &Cluster, leaf: ResourceId, needs: impl Fn(Need) -> bool) -> V
     let setting = |need: Need, lack: Option<String>| lack.filter(|_| needs(need)).map(|lack| (Code::InvalidValue, lack));
     let fencing = |need: Need, lack: Option<String>| lack.filter(|_| needs(need)).map(|lack| (Code::NoFencing, lack));
     let found = [
-        setting(Need::Notifications, unnotified.map(|clone| format!("needs notify=true as a meta-attribute of {}", clone.xml_id))),
+        setting(
+            Need::Notifications,
+            // A replica learns where its primary is only from a notification, and none is sent until the next start or promotion.
+            unnotified.map(|clone| {
+                format!("needs notify=true as a meta-attribute of {}; set it, and restart the clone if it is running", clone.xml_id)
+            }),
+        ),
         setting(
             Need::RoleMonitors,
             unmonitored.filter(|_| is_promotable).map(|role| {

@@ -29,11 +29,16 @@ impl Observation {
             Self::Replicas { resource, pin } => (format!("{}.", pin_text(resource, pin)), Vec::new(), None),
             Self::ReplicaIssue(issue) => (format!("{issue}."), Vec::new(), None),
             Self::NoWatchdog => (format!("{}.", MISSING_WATCHDOG.meaning), Vec::new(), None),
-            Self::WaitsForAll { absent } => {
+            Self::WaitsForAll { absent, may_lack_two_node } => {
+                let other_cause = if *may_lack_two_node {
+                    " Without two_node or a quorum device, one of two nodes never has quorum."
+                } else {
+                    ""
+                };
                 let text = format!(
                     "The cluster has not seen {} since it started. The CIB can't tell a node that is down from one that runs, but is \
                      unreachable. Corosync probably waits until it has seen all nodes once (wait_for_all, which \
-                     two_node switches on). Without two_node or a quorum device, one of two nodes never has quorum.",
+                     two_node switches on).{other_cause}",
                     names_text(absent)
                 );
                 (text, Vec::new(), None)
@@ -145,7 +150,7 @@ impl Observation {
                 vec!["reboot a fenced node by hand. For an automatic reboot, add sbd, a watchdog or a power device".to_owned()]
             }
             Self::NoWatchdog => vec![MISSING_WATCHDOG.remedy.to_owned()],
-            Self::WaitsForAll { absent } => {
+            Self::WaitsForAll { absent, .. } => {
                 let confirmations = Vec::from_iter(absent.iter().map(|node| confirm_off(tool, node))).join("; ");
                 let absent = names_text(absent);
                 vec![

@@ -31,7 +31,7 @@ pub(crate) enum Observation {
     /// The configuration relies on a watchdog that isn't there.
     NoWatchdog,
     /// There is no quorum, although corosync could grant it. These nodes have not been there since the cluster began.
-    WaitsForAll { absent: Vec<String> },
+    WaitsForAll { absent: Vec<String>, may_lack_two_node: bool },
     /// What is wrong with the votes, if they are known. Otherwise the variants before and after this one are the guesses.
     Votes(VoteTrouble),
     /// A node couldn't start the resource, or one that runs with it.
@@ -195,7 +195,7 @@ impl ExplainContext<'_, '_> {
             found.insert(0, Observation::NoCoordinator);
         } else if let Some(trouble) = VoteTrouble::of(cib, cluster).filter(|trouble| heeds_quorum && !trouble.is_expected()) {
             found.push(match trouble {
-                VoteTrouble::AwaitsAll(tally) => Observation::WaitsForAll { absent: tally.absent },
+                VoteTrouble::AwaitsAll(tally) => Observation::WaitsForAll { absent: tally.absent, may_lack_two_node: false },
                 trouble => Observation::Votes(trouble),
             });
         } else if !cluster.has_quorum && heeds_quorum {
@@ -203,7 +203,7 @@ impl ExplainContext<'_, '_> {
             let (all, online) = (members().count(), members().filter(|&&node| cluster[node].online).count());
             let absent: Vec<String> = never_joined(cib, cluster).into_iter().map(|node| self.node_name(node)).collect();
             if !absent.is_empty() && online >= Cluster::usual_quorum(all) {
-                found.push(Observation::WaitsForAll { absent });
+                found.push(Observation::WaitsForAll { absent, may_lack_two_node: all == 2 });
             } else if (all, online) == (2, 1) {
                 found.push(Observation::NoQuorumAlone);
             }
