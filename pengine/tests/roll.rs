@@ -10,9 +10,15 @@ use crate::practice::Cluster;
 const NODES: &str = "node 1: alice\nnode 2: bob\nnode 3: carol\nproperty fencing-enabled=false\n";
 const COROSYNC: &str = "totem {\nversion: 2\n}\nnodelist {\nnode {\nname: alice\nnodeid: 1\nring0_addr: alice\n}\n\
     node {\nname: bob\nnodeid: 2\nring0_addr: bob\n}\nnode {\nname: carol\nnodeid: 3\nring0_addr: carol\n}\n}\n";
-const SSH: &str = "while [ \"$1\" != -- ]; do shift; done\nexec sh -c \"$3\"";
+/// Each machine has its own `/var/lib/pengine`. One that has a file `/var/lib/NAME.off` can't be reached.
+const SSH: &str = r#"while [ "$1" != -- ]; do shift; done
+[ ! -e "/var/lib/$2.off" ] || { echo 'No route to host' >&2; exit 255; }
+mkdir -p /var/lib/pengine "/var/lib/$2"
+exec unshare --mount sh -c 'mount --bind "/var/lib/$0" /var/lib/pengine && exec sh -c "$1"' "$2" "$3""#;
+/// This command fails on carol, the second node, until that node is repaired.
+const FAILS_ON_CAROL: &str = "--yes --no-trial -- sh -c '[ $PENGINE_NODE != carol ] || [ -e /var/lib/repaired ] && echo $PENGINE_NODE >>/var/lib/patched' Planted-secret";
 
-/// All three machines are one, with its own `/var/lib` and `/etc/systemd`.
+/// All three machines are in one namespace, with its own `/var/lib` and `/etc/systemd`.
 struct Site {
     cluster: Cluster,
     machine: Namespace,
@@ -39,9 +45,14 @@ impl Site {
     }
 
     fn run(&self, words: &str) -> String {
+        self.run_on("alice", words)
+    }
+
+    fn run_on(&self, node: &str, words: &str) -> String {
         let (program, folder) = (env!("CARGO_BIN_EXE_pengine"), self.cluster.directory.path().display());
-        let roll = format!("{program} --socket {folder}/socket cluster --here alice --directory {folder} roll {words}");
-        self.machine.run(&format!("PATH={folder}:$PATH {roll} 2>&1; echo exit $?")).unwrap()
+        let roll = format!("{program} --socket {folder}/socket cluster --here {node} --directory {folder} roll {words}");
+        let roll = roll.replace('\'', r"'\''");
+        self.machine.run(&format!("export PATH={folder}:$PATH; ssh -- {node} '{roll}' 2>&1; echo exit $?")).unwrap()
     }
 
     fn patched(&self) -> String {
@@ -106,4 +117,48 @@ fn the_trial_can_be_left_out() {
     let output = site.roll("--no-trial --node bob --node carol");
     assert!(output.ends_with("exit 0\n") && !output.contains("web"), "{output}");
     assert_eq!((site.patched().as_str(), site.node_of_web().as_str()), ("bob carol", "alice"));
+}
+
+#[test]
+fn another_node_continues_a_roll_and_only_root_can_read_its_command() {
+    let site = Site::new("primitive web Dummy meta resource-stickiness=100");
+    assert!(site.run(FAILS_ON_CAROL).ends_with("exit 1\n"));
+    assert!(!site.cluster.text("cib query").contains("Planted-secret"));
+    let modes =
+        site.machine.run("grep -rl Planted-secret /var/lib/alice /var/lib/bob /var/lib/carol | xargs stat -c %a").unwrap();
+    assert_eq!(modes, "600\n600\n600\n");
+
+    let output = site.run_on("bob", "--dry-run");
+    for part in ["was last run on alice", "Planted-secret", "done: bob", "carol is in standby", "not begun: alice", "exit 0"] {
+        assert!(output.contains(part), "{part}: {output}");
+    }
+    site.machine.run("touch /var/lib/repaired").unwrap();
+    let output = site.run_on("bob", "");
+    assert!(output.ends_with("exit 0\n"), "{output}");
+    assert_eq!((site.patched().as_str(), site.has_leftovers()), ("bob carol alice", false));
+    assert!(site.run_on("carol", "").contains("The roll is complete on bob, carol, alice"));
+}
+
+#[test]
+fn a_roll_that_may_still_be_running_is_not_taken_over() {
+    let site = Site::new("primitive web Dummy meta resource-stickiness=100");
+    site.run(FAILS_ON_CAROL);
+    site.machine.run("touch /var/lib/repaired /var/lib/alice.off").unwrap();
+    let output = site.run_on("bob", "");
+    assert!(output.contains("may still be running on alice") && output.ends_with("exit 1\n"), "{output}");
+    assert_eq!(site.patched(), "bob");
+
+    // The copy on alice is outdated when that machine returns.
+    assert!(site.run_on("bob", "--abandon").ends_with("exit 0\n"));
+    site.machine.run("rm /var/lib/alice.off").unwrap();
+    assert!(site.run("").contains("there is no roll to continue"));
+}
+
+#[test]
+fn an_outdated_copy_is_not_continued() {
+    let site = Site::new("primitive web Dummy meta resource-stickiness=100");
+    site.run(FAILS_ON_CAROL);
+    site.machine.run("rm -r /var/lib/bob/roll; touch /var/lib/alice.off /var/lib/carol.off").unwrap();
+    let output = site.run_on("bob", "--yes --node bob -- true");
+    assert!(output.contains("no machine that can be reached has its progress") && output.ends_with("exit 1\n"), "{output}");
 }

@@ -111,8 +111,7 @@ def whole_roll(site):
 def failing_command(site):
     refused(site, "alice", f"{ROLL} --node carol --reboot -- sh -c 'echo oops; exit 7'", "oops", "exit status 7")
     site.expect(in_standby(site) == ["carol"], "the node with the failed command is not left in standby")
-    for command in [ROLL, f"{ROLL} --reboot"]:
-        refused(site, "bob", command, "begun on alice")
+    site.expect("exit 7" in site.run("bob", f"{ROLL} --dry-run"), "another node doesn't know the command")
     refused(site, "bob", "pengine node online carol", "a roll is working on carol")
     wait_for_service(site)
 

@@ -280,7 +280,7 @@ impl fmt::Display for IssueKind {
             Self::Probing => "the cluster is still probing, so a resource that is shown as stopped may be running".to_owned(),
             Self::AllStopped => "stop-all-resources is on, so the cluster keeps all resources stopped".to_owned(),
             Self::Rolling { node, origin } => {
-                format!("a roll is working on {node}, or has stopped there; 'pengine cluster roll' on {origin} continues it, and --abandon on any node gives it up")
+                format!("a roll is working on {node}, or has stopped there. It was last run on {origin}; 'pengine cluster roll' on any node continues it, and --abandon gives it up")
             }
             Self::ClusterMaintenance => {
                 "the cluster is in maintenance, so it doesn't start, stop or recover any resource".to_owned()

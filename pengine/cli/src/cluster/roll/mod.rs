@@ -1,15 +1,18 @@
 //! `pengine cluster roll`: patches or reboots one node after the other.
 //!
 //! The engine plans the order and says what a service lacks. These modules only carry that out, and write down each step before they
-//! take it, so that a roll can be continued after any interruption.
+//! take it, so that a roll can be continued after any interruption, and from any node.
 
 mod boot;
 mod claim;
 mod command;
+mod copies;
 mod progress;
 mod proof;
 mod record;
 mod site;
+mod store;
+mod takeover;
 mod text;
 mod visit;
 mod watch;
@@ -23,9 +26,11 @@ use pengine::roll::TrialMove;
 use pengine_controller::verdict::rolled_nodes;
 use pengine_host::duration::parse_duration;
 
+use self::copies::Copies;
 use self::progress::Roll;
-use self::record::{Leniency, Lock, Record, Report, Task};
+use self::record::{Leniency, Record, Report, Task};
 use self::site::{Site, Target};
+use self::store::{Lock, Store, already_running, warn_of_missing_copy};
 use super::machine::Member;
 use super::patience::{Patience, incomplete};
 use super::print_line;
@@ -45,7 +50,7 @@ Examples:
       apt-get upgrade --yes --with-new-pkgs -o Dpkg::Options::=--force-confold'
   Run a shell command on two nodes:
     pengine cluster roll --node alice --node bob -- sh -c 'dnf --assumeyes upgrade && sync'
-  Continue after a problem, or show the result of the last roll:
+  Continue after a problem, on any node, or show the result of the last roll:
     pengine cluster roll";
 
 #[derive(Debug, Args)]
@@ -97,41 +102,79 @@ impl RollArgs {
         let continuation = [boot::own_program()?].into_iter().chain(words).chain(own_options).collect();
         let site = &Site { steering: Steering::of(socket), socket, members, patience: Patience(self.timeout), continuation };
         let lock = (!is_dry_run).then(Lock::take).transpose()?;
-        if self.abandon {
-            return abandon(site, lock.as_ref());
+        if self.unattended {
+            // Whatever happens now, no later boot may continue the roll.
+            boot::cancel_continuation()?;
         }
-        if is_dry_run && let Some(nodes) = site.nodes_of_other_cluster()? {
+        if is_dry_run
+            && !self.abandon
+            && let Some(nodes) = site.nodes_of_other_cluster()?
+        {
             return self.plan_without_machines(site, nodes);
+        }
+        let mut copies = Copies::read(members)?;
+        if self.unattended && copies.damage.is_none() && copies.newest.stamp.runner != site.here() {
+            return print_line(&format!("Nothing to do: the roll was continued or given up on {}", copies.newest.stamp.runner));
+        }
+        // If this process has the lock, it is the one that runs on this machine.
+        if let Some(member) = copies.running.iter().find(|member| member.machine.address.is_some() || lock.is_none()) {
+            return Err(already_running(member.name));
+        }
+        if self.abandon {
+            return abandon(site, &copies, lock);
+        }
+        if let Some(damage) = copies.damage.take() {
+            return Err(damage);
         }
         let task =
             (self.reboot || !self.command.is_empty()).then(|| Task { command: self.command.clone(), reboots: self.reboot });
-        let record = match (Record::read()?, task) {
-            (Some(record @ Record { report: None, .. }), task) => self.continued(site, record, task)?,
-            (Some(record), task) if task.as_ref().is_none_or(|task| self.misses_result(&record, task)) && lock.is_some() => {
-                claim::refuse_others(&site.steering.cib()?, site.here())?;
-                return show_result(record, lock.as_ref(), task.is_some());
-            }
-            (_, Some(task)) => self.begin(site, task)?,
-            (_, None) if is_dry_run => self.begin(site, Task { command: Vec::new(), reboots: false })?,
-            (_, None) => {
-                claim::refuse_others(&site.steering.cib()?, site.here())?;
-                let problem = "there is no roll to continue on this machine. To begin one, add --reboot, or a command after '--'";
-                return Err(CommandError::new(status::USAGE, problem));
-            }
-        };
-        let is_new = record.done.is_empty() && record.current.is_none();
-        let Some(lock) = lock else {
-            if is_new {
-                return print_line("All checks passed. Nothing was changed (dry run).");
-            }
-            // That fails if the roll is still running.
-            return Lock::take().and_then(|_| print_line(&text::state(&record, &site.steering.status()?.nodes)));
-        };
-        if is_new {
-            confirm("Begin?", self.yes)?;
+        let last = copies.newest.record.clone();
+        if let Some(record @ Record { report: None, .. }) = last {
+            return self.resume(site, &copies, self.continued(site, record, task, &copies.newest.stamp.runner)?, lock);
         }
+        claim::refuse_unrecorded(&site.steering.cib()?, None)?;
+        let stamp = &copies.newest.stamp;
+        let Some(lock) = lock else {
+            self.begin(site, task.unwrap_or_default())?;
+            for (name, reason) in &copies.unreachable {
+                warn_of_missing_copy(name, reason);
+            }
+            return print_line("All checks passed. Nothing was changed (dry run).");
+        };
+        match (last, task) {
+            (Some(record), task) if task.as_ref().is_none_or(|task| self.misses_result(&record, task)) => {
+                show_result(record, Store::new(lock, members, stamp.next_term(site.here())), task.is_some())
+            }
+            (_, Some(task)) => {
+                let record = self.begin(site, task)?;
+                confirm("Begin?", self.yes)?;
+                self.carry_out(Roll { site, store: Store::new(lock, members, stamp.next_roll(site.here())), record })
+            }
+            (_, None) => {
+                let problem = "there is no roll to continue. To begin one, add --reboot, or a command after '--'";
+                Err(CommandError::new(status::USAGE, problem))
+            }
+        }
+    }
+
+    /// Continues an unfinished roll. Without the lock, it only shows how far that has come.
+    fn resume(&self, site: &Site<'_>, copies: &Copies<'_>, record: Record, lock: Option<Lock>) -> Result<(), CommandError> {
+        let marked = takeover::check(site, copies, &record)?;
+        let Some(lock) = lock else { return print_line(&text::state(&record, &site.steering.status()?.nodes)) };
+        if copies.newest.stamp.runner != site.here() {
+            // The user may not be the one who began it.
+            print_line(&format!("So far:{}", text::progress(&record, &site.steering.status()?.nodes)))?;
+            confirm("Continue it on this machine?", self.yes)?;
+        }
+        if let Some(node) = marked {
+            claim::set(&site.steering, &node, Some(site.here()))?;
+        }
+        self.carry_out(Roll { site, store: Store::new(lock, site.members, copies.newest.stamp.next_term(site.here())), record })
+    }
+
+    fn carry_out(&self, roll: Roll<'_>) -> Result<(), CommandError> {
         explain_interruption().map_err(|error| CommandError::new(status::SOFTWARE, error))?;
-        Roll { site, lock, record }.run(self.unattended)
+        roll.run(self.unattended)
     }
 
     /// A practice cluster has no machines, but its plan is worth seeing.
@@ -158,7 +201,6 @@ impl RollArgs {
     /// Shows the plan, and fails if something stands in its way.
     fn begin(&self, site: &Site<'_>, task: Task) -> Result<Record, CommandError> {
         let cib = site.steering.cib()?;
-        claim::refuse_others(&cib, site.here())?;
         let leniency = self.leniency(site, Leniency::default())?;
         let named: Vec<Target> = self.nodes.iter().map(|name| site.target(name)).collect::<Result<_, _>>()?;
         let mut targets = site.targets(&cib);
@@ -185,7 +227,7 @@ impl RollArgs {
     }
 
     /// The command can be corrected as long as it has succeeded nowhere. Nodes that are not begun can be left out.
-    fn continued(&self, site: &Site<'_>, mut record: Record, task: Option<Task>) -> Result<Record, CommandError> {
+    fn continued(&self, site: &Site<'_>, mut record: Record, task: Option<Task>, runner: &str) -> Result<Record, CommandError> {
         let is_untouched =
             record.done.is_empty() && record.current.as_ref().is_none_or(|visit| visit.phase == record::Phase::Drain);
         if task.as_ref().is_some_and(|task| *task != record.task && !is_untouched) {
@@ -216,7 +258,12 @@ impl RollArgs {
         site.require_rights(&names.filter_map(|name| site.target(name).ok()).collect::<Vec<_>>())?;
         record.task = task.unwrap_or(record.task);
         record.leniency = self.leniency(site, record.leniency)?;
-        print_line(&format!("This roll began at {}, and is not finished: {}", time::text(record.began), record.task.line()))?;
+        // Unattended, the output goes to the journal, which others than root can read. The command may contain secrets.
+        let line = if self.unattended { String::new() } else { format!(": {}", record.task.line()) };
+        print_line(&format!(
+            "This roll began at {}, was last run on {runner}, and is not finished{line}",
+            time::text(record.began)
+        ))?;
         Ok(record)
     }
 
@@ -242,7 +289,7 @@ fn explain_interruption() -> std::io::Result<()> {
         signals.forever().try_for_each(|signal| {
             crate::output::print_note(
                 "the roll is interrupted. Its node may still be in standby, and a command that has begun there keeps running. Continue \
-                 with 'pengine cluster roll', or give it up with --abandon",
+                 with 'pengine cluster roll' on any node, or give it up with --abandon",
             );
             signal_hook::low_level::emulate_default_handler(signal)
         })
@@ -250,23 +297,22 @@ fn explain_interruption() -> std::io::Result<()> {
     std::thread::Builder::new().spawn(explain).map(drop)
 }
 
-fn show_result(mut record: Record, lock: Option<&Lock>, was_repeated: bool) -> Result<(), CommandError> {
+fn show_result(mut record: Record, mut store: Store<'_>, was_repeated: bool) -> Result<(), CommandError> {
     let Some(Report { ended, text, is_unseen }) = &mut record.report else { return Ok(()) };
     print_line(&format!("The last roll ended at {}: {}\n{text}", time::text(*ended), record.task.line()))?;
-    *is_unseen = false;
     if was_repeated {
         print_line("No new roll was begun. If you want another one, run the command again.")?;
     }
-    lock.map_or(Ok(()), |lock| lock.save(&record))
+    if std::mem::take(is_unseen) { store.save(&record) } else { Ok(()) }
 }
 
 /// Without the lock, it only says what it would do.
-fn abandon(site: &Site<'_>, lock: Option<&Lock>) -> Result<(), CommandError> {
+fn abandon(site: &Site<'_>, copies: &Copies<'_>, lock: Option<Lock>) -> Result<(), CommandError> {
     let (cib, nodes) = (site.steering.cib()?, site.steering.status()?.nodes);
     let claimed: Vec<&str> = rolled_nodes(&cib).map(|(node, _)| node).collect();
     let has_trial = TrialMove::is_in(&cib);
-    if claimed.is_empty() && !has_trial && Record::read().is_ok_and(|record| record.is_none_or(|record| record.report.is_some()))
-    {
+    let is_unfinished = copies.newest.record.as_ref().is_some_and(|record| record.report.is_none());
+    if claimed.is_empty() && !has_trial && !is_unfinished && copies.damage.is_none() {
         return print_line("Nothing to do: there is no unfinished roll");
     }
     let Some(lock) = lock else { return print_line("Would give up the unfinished roll") };
@@ -275,7 +321,7 @@ fn abandon(site: &Site<'_>, lock: Option<&Lock>) -> Result<(), CommandError> {
         site.steering.edit(TrialMove::release)?;
     }
     boot::cancel_continuation()?;
-    lock.clear()?;
+    Store::new(lock, site.members, copies.newest.stamp.next_roll(site.here())).clear()?;
     print_line("The roll is given up")?;
     let mut in_standby = nodes.iter().filter(|node| node.standby && claimed.contains(&node.name.as_str())).map(|node| &node.name);
     in_standby.try_for_each(|name| print_line(&format!("{name} stays in standby until you run 'pengine node online {name}'")))

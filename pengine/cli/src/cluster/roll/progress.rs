@@ -1,8 +1,9 @@
 //! Takes a recorded roll from node to node, until it is complete or meets a problem.
 
 use super::super::print_line;
-use super::record::{Lock, Phase, Record, Report, Visit};
+use super::record::{Phase, Record, Report, Visit};
 use super::site::{Site, Target};
+use super::store::Store;
 use super::visit::Visitor;
 use super::{boot, claim, proof, text};
 use crate::{CommandError, real_now};
@@ -11,14 +12,14 @@ use crate::{CommandError, real_now};
 #[derive(Debug)]
 pub(super) struct Roll<'a> {
     pub(super) site: &'a Site<'a>,
-    pub(super) lock: Lock,
+    pub(super) store: Store<'a>,
     pub(super) record: Record,
 }
 
 impl Roll<'_> {
     /// `is_unattended` says that nobody reads the output.
     pub(super) fn run(mut self, is_unattended: bool) -> Result<(), CommandError> {
-        self.lock.save(&self.record)?;
+        self.store.save(&self.record)?;
         boot::cancel_continuation()?;
         self.visit_all().and_then(|()| self.finish(is_unattended)).map_err(|error| {
             // The state is worth telling even if the daemon is the problem.
@@ -34,8 +35,10 @@ impl Roll<'_> {
             let target = self.site.target(&visit.node)?;
             let visitor = Visitor { site: self.site, target: &target, task: &task, leniency: &leniency, visit: &visit };
             visitor.run(&mut |phase: &Phase| {
-                self.record.current.iter_mut().for_each(|visit| visit.phase = phase.clone());
-                self.lock.save(&self.record)
+                // A phase is noted again after its step has begun, when the node may already be rebooting.
+                let Some(visit) = self.record.current.as_mut().filter(|visit| visit.phase != *phase) else { return Ok(()) };
+                visit.phase = phase.clone();
+                self.store.save(&self.record)
             })?;
             // The node stays the current one until then, so a roll that is continued tries it again.
             if !(self.record.is_proven || left.is_empty() || leniency.skips_trial) {
@@ -43,7 +46,7 @@ impl Roll<'_> {
             }
             claim::set(&self.site.steering, &target.name, None)?;
             self.record.done.extend(self.record.current.take().map(|visit| visit.node));
-            self.lock.save(&self.record)?;
+            self.store.save(&self.record)?;
         }
         Ok(())
     }
@@ -61,7 +64,7 @@ impl Roll<'_> {
         let next = turns.first().and_then(|turn| targets.iter().find(|target| target.name == turn.node));
         record.current = next.map(|target| Visit::begin(target, &rest, &record.leniency)).transpose()?;
         record.left.retain(|name| next.is_none_or(|next| *name != next.name));
-        self.lock.save(record)?;
+        self.store.save(record)?;
         Ok(record.current.clone())
     }
 
@@ -72,7 +75,7 @@ impl Roll<'_> {
         let losses = site.log(record.began).losses(&record.first, record.began, &rest.cib, &rest.settings);
         let text = text::result(record, losses.as_ref());
         record.report = Some(Report { ended: real_now(), text: text.clone(), is_unseen });
-        self.lock.save(record)?;
+        self.store.save(record)?;
         print_line(&text)
     }
 }

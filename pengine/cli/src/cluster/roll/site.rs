@@ -60,15 +60,6 @@ impl Target {
         let node = nodes.find(|node| node.attr("uname") == Some(&self.name));
         node.and_then(|node| pairs_named(node, "instance_attributes", "standby").next()?.attr("value")).is_some_and(is_true)
     }
-
-    /// Why corosync can't do without this machine.
-    pub(super) fn quorum_obstacle(&self, setup: &Setup) -> Option<String> {
-        let [total, own, needed] = ["votes-total", "votes-own", "votes-needed"].map(|name| setup.number(name));
-        let (left, needed) = (total?.checked_sub(own?).filter(|&left| left > 0)?, needed?);
-        (left < needed).then(|| {
-            format!("the cluster would lose quorum without {}: it needs {needed} votes, and {left} would be left", self.name)
-        })
-    }
 }
 
 impl Leniency {
@@ -163,7 +154,7 @@ impl Site<'_> {
         // A standby needs no fencing.
         let problems = problems.filter(|problem| !matches!(problem.what, IssueKind::Unfenceable { .. }));
         let problems = items(problems.map(|problem| self.steering.problem_text(problem)));
-        let absences = items(targets.iter().filter_map(|target| absence(target, rest)));
+        let absences = items(targets.iter().filter_map(|target| self.absence(target, rest)));
         let obstacles = items(turns.iter().flat_map(Turn::obstacle_texts));
         let sections = [
             ("The cluster has problems. Fix them first, or add --force:", problems),
@@ -178,13 +169,29 @@ impl Site<'_> {
             Err(incomplete(format_args!("it is not safe to take a node out of service.\n{}", found.join("\n"))))
         }
     }
-}
 
-fn absence(target: &Target, rest: &Rest) -> Option<String> {
-    let name = &target.name;
-    if target.state(&rest.status.nodes).is_none_or(|node| !node.online) {
-        return Some(format!("{name} is offline"));
+    fn absence(&self, target: &Target, rest: &Rest) -> Option<String> {
+        let name = &target.name;
+        if target.state(&rest.status.nodes).is_none_or(|node| !node.online) {
+            return Some(format!("{name} is offline"));
+        }
+        self.quorum_obstacle(target).unwrap_or_else(|error| Some(format!("{name}: {}", error.message)))
     }
-    Setup::of(target.machine())
-        .map_or_else(|error| Some(format!("{name}: {}", error.message)), |setup| target.quorum_obstacle(&setup))
+
+    /// Why corosync can't do without a machine.
+    pub(super) fn quorum_obstacle(&self, target: &Target) -> Result<Option<String>, CommandError> {
+        let mut setup = Setup::of(target.machine())?;
+        let Some(own) = setup.number("votes-own") else { return Ok(None) };
+        // A machine that has lost the quorum device doesn't count its votes, but the nodes that remain may still have them.
+        if setup.has_quorum_device() && setup.number("votes-of-device").is_none_or(|votes| votes == 0) {
+            let others = self.members.iter().filter(|member| member.machine.address != target.machine().address);
+            let mut views = others.filter_map(|member| Setup::of(member.machine).ok());
+            setup = views.find(|view| view.text("members") == setup.text("members")).unwrap_or(setup);
+        }
+        let (Some(total), Some(needed)) = (setup.number("votes-total"), setup.number("votes-needed")) else { return Ok(None) };
+        let left = total.saturating_sub(own);
+        Ok((left > 0 && left < needed).then(|| {
+            format!("the cluster would lose quorum without {}: it needs {needed} votes, and {left} would be left", target.name)
+        }))
+    }
 }

@@ -29,6 +29,14 @@ pub(super) fn plan(turns: &[Turn], trial: Option<&TrialMove>) -> String {
 
 /// What a roll that has stopped leaves behind. `nodes` is empty if the daemon doesn't answer.
 pub(super) fn state(record: &Record, nodes: &[NodeStatus]) -> String {
+    format!(
+        "The roll has stopped:{}\nFix the cause and run 'pengine cluster roll' on any node to continue, or give it up with --abandon.",
+        progress(record, nodes)
+    )
+}
+
+/// A list of the nodes that are done, the current one, and those that are left.
+pub(super) fn progress(record: &Record, nodes: &[NodeStatus]) -> String {
     let current = record.current.as_ref().map(|visit| {
         let progress = match visit.phase {
             Phase::Drain if record.task.command.is_empty() => "it has not rebooted",
@@ -48,10 +56,7 @@ pub(super) fn state(record: &Record, nodes: &[NodeStatus]) -> String {
         format!("{}{state}: {progress}", visit.node)
     });
     let list = |label: &str, nodes: &[String]| (!nodes.is_empty()).then(|| format!("{label}: {}", nodes.join(", ")));
-    format!(
-        "The roll has stopped:{}\nFix the cause and run 'pengine cluster roll' to continue, or give it up with --abandon.",
-        items([list("done", &record.done), current, list("not begun", &record.left)].into_iter().flatten())
-    )
+    items([list("done", &record.done), current, list("not begun", &record.left)].into_iter().flatten())
 }
 
 /// `losses` is missing if the cluster has not logged its actions.

@@ -41,6 +41,7 @@ impl Visit {
             keeps_standby: target.is_in_standby(&rest.cib),
             units: units.into_iter().filter(|unit| setup.is_active(unit)).map(str::to_owned).collect(),
             before: leniency.survey(rest),
+            online: rest.status.nodes.iter().filter(|node| node.online).map(|node| node.name.clone()).collect(),
             phase: Phase::Drain,
         })
     }
@@ -115,15 +116,14 @@ impl Visitor<'_> {
                 self.say(&format!("ending the standby, because {lack}"))?;
                 self.set_standby(false)?;
             } else {
-                self.give_back(watch)?;
+                self.give_back(&watch.lost_nodes()?)?;
             }
             Err(error)
         })
     }
 
-    /// Ends the standby if the cluster has lost another node. The command must have succeeded, or not have begun.
-    fn give_back(&self, watch: &Watch<'_>) -> Result<(), CommandError> {
-        let lost = watch.lost_nodes()?;
+    /// Ends the standby if the cluster has lost other nodes. The command must have succeeded, or not have begun.
+    fn give_back(&self, lost: &[String]) -> Result<(), CommandError> {
         if lost.is_empty() || self.visit.keeps_standby || !self.target.is_in_standby(&self.site.steering.cib()?) {
             return Ok(());
         }
@@ -184,10 +184,13 @@ impl Visitor<'_> {
 
     fn reboot(&self, watch: &Watch<'_>, note: Note<'_>) -> Result<Phase, CommandError> {
         let machine = self.target.machine();
+        // The loss may be that of the machine that ran the roll. The drain then checks anew whether the cluster can spare this node.
+        self.give_back(&watch.missed_losses(&self.visit.online))?;
         // The command may have taken long.
-        let keeps_quorum =
-            |()| self.target.quorum_obstacle(&Setup::of(machine)?).map_or(Ok(()), |obstacle| Err(incomplete(obstacle)));
-        self.drain(watch).and_then(keeps_quorum).or_else(|error| self.give_back(watch).and(Err(error)))?;
+        if let Err(error) = self.drain(watch).and_then(|()| self.require_quorum_without()) {
+            self.give_back(&watch.lost_nodes()?)?;
+            return Err(error);
+        }
         let old_boot = boot::id(machine)?.ok_or_else(|| incomplete(format_args!("{} is shutting down", self.target.name)))?;
         let phase = Phase::AwaitBoot { old_boot };
         note(&phase)?;
@@ -198,6 +201,10 @@ impl Visitor<'_> {
             self.say("rebooting")?;
         }
         boot::reboot(machine).map(|()| phase)
+    }
+
+    fn require_quorum_without(&self) -> Result<(), CommandError> {
+        self.site.quorum_obstacle(self.target)?.map_or(Ok(()), |obstacle| Err(incomplete(obstacle)))
     }
 
     fn await_boot(&self, old_boot: &str) -> Result<Phase, CommandError> {
@@ -251,6 +258,10 @@ impl Visitor<'_> {
             self.say("ending the standby, and waiting for its resources")?;
             self.set_standby(false)?;
         }
-        watch.until_restored(&self.visit.before)
+        let mut expected = self.visit.before.clone();
+        for node in watch.missed_losses(&self.visit.online) {
+            expected.forget_instances_on(&node);
+        }
+        watch.until_restored(&expected)
     }
 }

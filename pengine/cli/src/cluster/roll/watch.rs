@@ -102,6 +102,11 @@ impl<'a> Watch<'a> {
         Ok(gone.filter(|name| is_other(name) && self.was_online(name)).collect())
     }
 
+    /// Those of these other nodes that were lost before then, while the roll was interrupted.
+    pub(super) fn missed_losses(&self, nodes: &[String]) -> Vec<String> {
+        nodes.iter().filter(|name| *name != self.node && !self.was_online(name)).cloned().collect()
+    }
+
     fn was_online(&self, name: &str) -> bool {
         self.earlier.nodes.iter().any(|node| node.name == name && node.online)
     }

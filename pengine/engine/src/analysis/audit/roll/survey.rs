@@ -116,6 +116,14 @@ impl Survey {
         self.services.get(service).is_some_and(|presence| presence.is_dispensable)
     }
 
+    /// Expects no more instances on a node, because it is lost. A service that ran only there must still run somewhere.
+    pub fn forget_instances_on(&mut self, node: &str) {
+        for presence in self.services.values_mut().filter(|presence| presence.nodes.len() > 1) {
+            presence.nodes.remove(node);
+            presence.candidates.remove(node);
+        }
+    }
+
     /// What is lacking while a node should be empty.
     #[must_use]
     pub fn lacks_without(&self, node: &str, before: &Self) -> Vec<Lack> {

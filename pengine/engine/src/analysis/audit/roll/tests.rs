@@ -190,3 +190,16 @@ fn a_node_that_can_run_nothing_passes_the_trial_on() {
     let trial = expected_trial(&cib, &settings(), request, &plan(&cib, &settings(), request));
     assert_eq!(trial.map(|trial| trial.node).as_deref(), Some("c"));
 }
+
+#[test]
+fn the_instances_of_a_lost_node_are_not_awaited() {
+    let survey = |cib: &Cib| Survey::of(cib, &settings(), &Premises::default());
+    let resources = format!("{WEB}{}", database("Stateful"));
+    let mut before = survey(&running(&resources));
+    let without_a = format!("{}{resources}location nowhere web rule -inf: #uname ne a\n", CLUSTER.replace("=off", "=on"));
+    let now = survey(&started(&without_a));
+    let lacks = |before: &Survey| now.lacks(before).into_iter().map(|lack| lack.kind).collect::<Vec<_>>();
+    assert_eq!(lacks(&before), [LackKind::Instance, LackKind::Place]);
+    before.forget_instances_on("a");
+    assert_eq!(lacks(&before), [LackKind::Place]);
+}
