@@ -34,7 +34,7 @@ use crate::membership::{self, InputSource, Standalone};
 use crate::membership::{Corosync, CorosyncError};
 use crate::mode::{COROSYNC, Mode, ModeError};
 use crate::observability::{
-    IncidentRecords, IncidentReporter, Logging, Metrics, Notifier, Reloader, Signals, Watchdog, WatchdogError,
+    IncidentRecords, IncidentReporter, Logging, Metrics, Notifier, Reloader, Signals, TestAlerts, Watchdog, WatchdogError,
 };
 use crate::release::{self, RunningInstances};
 use crate::sbd::Sbd;
@@ -439,6 +439,7 @@ async fn start(options: &Options, program: Option<PathBuf>) -> Result<Daemon, St
     let (name, mut node_settings) = (own_node.name().to_owned(), own_node.settings(settings.most_at_once)?);
     let agents = settings.state.clone();
     let [alerts, incident_alerts] = [(); 2].map(|()| AlertRunner::new(&settings).reporting_to(inbox.clone()));
+    let server = server.with_test_alerts(TestAlerts::new(name.clone(), AlertRunner::new(&settings)));
     let (instances, started) = InstanceStore::open(&agents).map_err(StartError::io("can't keep what was started"))?;
     let migration = Migration { node_id: &node_settings.node_id(), cib: &cib, instances: &started };
     let (mut executor, memo) =

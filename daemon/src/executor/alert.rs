@@ -105,8 +105,8 @@ impl AlertRunner {
         self.start(alert);
     }
 
-    /// The same for a caller that has to know whether the agent succeeds. None if the call is dropped.
-    pub(crate) fn start(&mut self, alert: Alert) -> Option<JoinHandle<bool>> {
+    /// The same for a caller that has to know whether the agent succeeds, or why not. None if the call is dropped.
+    pub(crate) fn start(&mut self, alert: Alert) -> Option<JoinHandle<Result<(), String>>> {
         self.sequence += 1;
         let (program, limits) = (self.program(&alert, &ZonedDateTime::now()), Duration::from_millis(alert.timeout_ms.into()));
         self.queues.retain(|_, queue| queue.open_calls() > 0);
@@ -121,17 +121,18 @@ impl AlertRunner {
             let place = places.acquire_owned().await;
             let secrets = SecretValues::of(&alert.variables, &SecretNames::default());
             let failure = failure(program.run_as(user.as_ref(), &CallLimits::time(limits)).await, limits, &secrets);
+            let user = user.map_or_else(String::new, |user| format!(" (run as {})", user.name));
+            let failure = failure.map(|failure| format!("{}{user}: {failure}", alert.path));
             if let Some(failure) = &failure {
-                let user = user.map_or_else(String::new, |user| format!(" (run as {})", user.name));
-                warn!(alert = alert.id, "{}{user}: {failure}", alert.path);
+                warn!(alert = alert.id, "{failure}");
             }
             drop(place);
-            let has_succeeded = failure.is_none();
             if let Some(failures) = failures {
                 // The program's output is only in the log, because it may have secrets.
-                failures.note(&alert.id, failure.map(|_| format!("the log of pengined says why {} failed", alert.path))).await;
+                let hint = failure.as_ref().map(|_| format!("the log of pengined says why {} failed", alert.path));
+                failures.note(&alert.id, hint).await;
             }
-            has_succeeded
+            failure.map_or(Ok(()), Err)
         }))
     }
 

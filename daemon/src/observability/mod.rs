@@ -11,6 +11,7 @@ mod metrics;
 mod notify;
 mod reload;
 mod signals;
+mod test_alert;
 mod watchdog;
 
 pub(crate) use durations::Durations;
@@ -20,5 +21,6 @@ pub use metrics::Metrics;
 pub use notify::Notifier;
 pub use reload::Reloader;
 pub use signals::{Signal, Signals};
+pub(crate) use test_alert::TestAlerts;
 pub(crate) use watchdog::watchdog_timeout_s;
 pub use watchdog::{Watchdog, WatchdogError};

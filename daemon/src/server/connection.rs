@@ -8,7 +8,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use pengine_control::{
     AgentAnswer, Directories, Event as ClusterEvent, Happening, Refusal, Reply, ReplyDetails, Request, Response,
 };
-use pengine_controller::core::{Ask, Call};
+use pengine_controller::core::{Ask, Call, Caller};
 use pengine_controller::protocol::RequestLine;
 use serde::Serialize;
 use tokio::io::AsyncWriteExt;
@@ -20,12 +20,13 @@ use tokio::time::timeout;
 
 use super::access::{Access, Peer, Policy};
 use super::lines::{Line, Lines};
-use super::secrets::{Masking, call_masked};
+use super::secrets::{Masking, call_masked, may_be_masked};
 use super::sender::{Sender, unknown_user};
 use super::watchers::Watchers;
 use crate::disk::saved_configurations;
 use crate::inbox::Inbox;
 use crate::membership::InputSource;
+use crate::observability::TestAlerts;
 
 /// The longest request. No sensible configuration is longer.
 pub(super) const LONGEST_LINE: usize = 16 * 1024 * 1024;
@@ -48,6 +49,7 @@ pub(super) struct Connection {
     pub(super) evidence: Option<Arc<crate::disk::EvidenceStore>>,
     pub(super) other_nodes: Option<Arc<dyn InputSource>>,
     pub(super) directories: Option<Arc<Directories>>,
+    pub(super) test_alerts: Option<Arc<TestAlerts>>,
     /// None for ordinary users, whose connections are limited anyway.
     pub(super) followers: Option<Arc<Watchers>>,
     /// Closes when the server ends.
@@ -99,6 +101,7 @@ impl Connection {
     async fn respond(&self, line: RequestLine, sender: &Sender, process: Option<i32>) -> io::Result<Response> {
         let files = WantedFiles::of(&line.request);
         let wants_directories = line.request == Request::Directories;
+        let test_alert = if let Request::TestAlert { dry_run } = line.request { Some(dry_run) } else { None };
         let call = match sender.judge(line).await {
             Ok(call) => call,
             Err(refusal) => return Ok(Reply::Refused(refusal).into()),
@@ -108,6 +111,9 @@ impl Connection {
             response.details.directories = self.directories.as_deref().cloned().map(Box::new);
             return Ok(response);
         }
+        if let Some(is_dry_run) = test_alert {
+            return Ok(self.send_test_alert(&call.by, is_dry_run).await.unwrap_or_else(|refusal| Reply::Refused(refusal).into()));
+        }
         if call.what == Ask::Follow && call.by.limited.is_none() {
             // This needs no answer of the node, because nothing is hidden from this peer.
             return Ok(Reply::Following.into());
@@ -116,6 +122,19 @@ impl Connection {
             Some(wanted) => self.respond_with_files(call, wanted).await,
             None => Ok(call_for_process(&self.inbox, process, call).await),
         }
+    }
+
+    /// The core never sees this request, so it can't apply access control lists. The answer has the output of agents.
+    async fn send_test_alert(&self, caller: &Caller, is_dry_run: bool) -> Result<Response, Refusal> {
+        if may_be_masked(caller) {
+            return Err(Refusal::NotAllowed);
+        }
+        let Some(test_alerts) = &self.test_alerts else {
+            return Err(Refusal::Invalid { reason: "a practice cluster calls no alert agents".to_owned() });
+        };
+        let mut response = Response::from(Reply::Agent(AgentAnswer::Done));
+        response.details.deliveries = test_alerts.send(&self.inbox, is_dry_run).await?;
+        Ok(response)
     }
 
     /// Adds files to the node's reply, without the secrets that the caller may not see. The node only judges the rights.

@@ -39,6 +39,7 @@ use watchers::Watchers;
 use crate::disk::EvidenceStore;
 use crate::inbox::Inbox;
 use crate::membership::InputSource;
+use crate::observability::TestAlerts;
 
 /// How many connections root and the daemon's own user may have at once. Further ones wait, because they may be those of agents.
 const MAX_PRIVILEGED: usize = 256;
@@ -89,6 +90,7 @@ pub struct Server {
     evidence: Option<Arc<EvidenceStore>>,
     other_nodes: Option<Arc<dyn InputSource>>,
     directories: Option<Arc<Directories>>,
+    test_alerts: Option<Arc<TestAlerts>>,
 }
 
 fn policy_of(settings: &ServerSettings) -> Result<Policy, NoSuchGroup> {
@@ -110,7 +112,15 @@ impl Server {
     pub fn bind(settings: &ServerSettings) -> Result<Self, ServerError> {
         let policy = policy_of(settings)?;
         let socket = Socket::bind(&settings.path, policy.socket_access())?;
-        Ok(Self { socket, policy: Arc::new(policy), store: None, evidence: None, other_nodes: None, directories: None })
+        Ok(Self {
+            socket,
+            policy: Arc::new(policy),
+            store: None,
+            evidence: None,
+            other_nodes: None,
+            directories: None,
+            test_alerts: None,
+        })
     }
 
     /// Lets clients read the configurations that are saved in this folder.
@@ -136,6 +146,11 @@ impl Server {
     /// Lets clients read the evidence on failures.
     pub(crate) fn with_evidence(self, evidence: Arc<EvidenceStore>) -> Self {
         Self { evidence: Some(evidence), ..self }
+    }
+
+    /// Lets clients send test alerts.
+    pub(crate) fn with_test_alerts(self, test_alerts: TestAlerts) -> Self {
+        Self { test_alerts: Some(Arc::new(test_alerts)), ..self }
     }
 
     /// Lets clients read the saved inputs of the other nodes.
@@ -173,6 +188,7 @@ impl Server {
                                 evidence: self.evidence.clone(),
                                 other_nodes: self.other_nodes.clone(),
                                 directories: self.directories.clone(),
+                                test_alerts: self.test_alerts.clone(),
                                 followers: self.policy.is_privileged(user).then(|| followers.clone()),
                                 closing: closed.clone(),
                             };

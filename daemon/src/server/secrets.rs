@@ -70,7 +70,7 @@ async fn try_call_masked(inbox: &Inbox, mut call: Call) -> Result<Response, Refu
     in_background(move || masking.reply(exposure, reply).map(Response::from)).await
 }
 
-fn may_be_masked(caller: &Caller) -> bool {
+pub(super) fn may_be_masked(caller: &Caller) -> bool {
     caller.is_reader || caller.remote.is_some() || caller.limited.as_ref().is_some_and(|user| !user.is_unlimited())
 }
 

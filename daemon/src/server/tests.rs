@@ -115,9 +115,18 @@ impl Peer {
         let (closing, closed) = watch::channel(());
         let sender = Sender { access, user: "eve".to_owned(), limited: None };
         tokio::spawn(async move {
-            Connection { inbox, store: None, evidence: None, other_nodes, directories: None, followers: None, closing: closed }
-                .answer(theirs, &sender)
-                .await
+            Connection {
+                inbox,
+                store: None,
+                evidence: None,
+                other_nodes,
+                directories: None,
+                test_alerts: None,
+                followers: None,
+                closing: closed,
+            }
+            .answer(theirs, &sender)
+            .await
         });
         let (input, output) = ours.into_split();
         Self { input: BufReader::new(input), output, events, _closing: closing }
@@ -196,6 +205,9 @@ async fn readers_may_look_and_try_but_not_change() {
     assert_eq!(peer.ask(&standby(false)).await, Reply::Refused(Refusal::NotAllowed));
     let clear = AgentRequest::ClearFailCount { resource: "web".to_owned(), node: None };
     assert_eq!(peer.ask(&Request::Agent(clear)).await, Reply::Refused(Refusal::NotAllowed));
+    for dry_run in [true, false] {
+        assert_eq!(peer.ask(&Request::TestAlert { dry_run }).await, Reply::Refused(Refusal::NotAllowed));
+    }
     assert_eq!(peer.ask(&Request::Follow).await, Reply::Following);
 }
 

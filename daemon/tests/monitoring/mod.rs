@@ -147,3 +147,34 @@ fn the_agent_sends_mail_and_rejects_what_it_cannot_send() {
         assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains(complaint), "{output:?}");
     }
 }
+
+#[test]
+fn a_test_alert_reports_each_recipient_and_shows_no_secret() {
+    needs::programs(&["curl"]);
+    let (home, webhook) = (Home::new(&cib_of(&["web"])), Webhook::start());
+    fs::set_permissions(home.path(""), Permissions::from_mode(0o755)).unwrap();
+    let agent = home.path("pengine-alert");
+    write_program(&agent, &shipped("pengine-alert"));
+    let mut daemon = home.start(&[]);
+    daemon.status_with_running(&["web"]);
+    let test = |option: &str, status: i32| {
+        let output = run(&home, &format!("cluster --here alice --directory {} test-alert{option}", home.path("").display()));
+        let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+        assert!(output.status.code() == Some(status) && !text.contains(SECRET), "{text}");
+        text
+    };
+    assert!(test("", 1).contains("no alert is configured"));
+    assert!(test(" --node nobody", 64).contains("there is no cluster node 'nobody'"));
+
+    change(&home, &format!("configure alert ops {} meta incidents=true to {}", agent.display(), webhook.url()));
+    assert!(test(" --dry-run", 0).contains(": would be sent"));
+    // The webhook refuses its first request, so the dry run has sent none.
+    assert!(test("", 1).contains("HTTP status 503"));
+    assert!(nagios(&home, 0).contains("no problems"));
+    assert!(test("", 0).contains(": delivered"));
+    let message = webhook.next_message();
+    assert_eq!([&message["status"], &message["summary"]], ["test", "[alice] Test alert from alice"]);
+
+    fs::remove_file(&agent).unwrap();
+    assert!(test(" --dry-run", 1).contains(": would fail"));
+}

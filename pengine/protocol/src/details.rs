@@ -124,6 +124,21 @@ pub struct ReplyDetails {
     /// The answer to [`Request::Directories`](crate::Request::Directories). A practice cluster has none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub directories: Option<Box<Directories>>,
+    /// The answer to [`Request::TestAlert`](crate::Request::TestAlert).
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub deliveries: Vec<AlertDelivery>,
+}
+
+/// The result of a test alert for one recipient.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct AlertDelivery {
+    /// The id of the alert.
+    pub alert: String,
+    /// The recipient, with its secrets masked. An alert may have none.
+    pub recipient: Option<String>,
+    /// Why the agent has failed. None if it has succeeded.
+    pub failure: Option<String>,
 }
 
 /// Where a node has its files.

@@ -26,7 +26,8 @@ pub use change::*;
 pub use client::{Client, ClientError, exit_status};
 pub use copy::copy_variable;
 pub use details::{
-    Aim, Directories, InputFile, NamedUser, NodeInputs, ReplyDetails, RequestOptions, Response, SavedConfiguration, WithFields,
+    Aim, AlertDelivery, Directories, InputFile, NamedUser, NodeInputs, ReplyDetails, RequestOptions, Response,
+    SavedConfiguration, WithFields,
 };
 #[doc(hidden)]
 pub use edit::{Original, repeat_while_stale};

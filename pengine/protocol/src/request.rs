@@ -154,6 +154,12 @@ pub enum Request {
     /// Where the node has its agents and its saved inputs, in the [details](crate::ReplyDetails) of an
     /// [`AgentAnswer::Done`].
     Directories,
+    /// Lets the node that receives the request call each configured alert agent with a test message, and waits for them. The results
+    /// are in the [details](crate::ReplyDetails) of an [`AgentAnswer::Done`]. Only users whom access control lists don't limit may ask.
+    TestAlert {
+        /// Whether the daemon only checks that the agents are installed.
+        dry_run: bool,
+    },
     /// Anything that the cluster's core can be asked. Only our own programs send it, and its form may change with any version.
     Ask {
         /// What is asked.
@@ -203,7 +209,10 @@ impl Request {
             | Self::ReleaseAttributes
             | Self::Fence { .. }
             | Self::ClearFencingHistory { .. } => true,
-            Self::Change { dry_run, .. } | Self::RestartOn { dry_run, .. } | Self::Ask { dry_run, .. } => !dry_run,
+            Self::Change { dry_run, .. }
+            | Self::RestartOn { dry_run, .. }
+            | Self::Ask { dry_run, .. }
+            | Self::TestAlert { dry_run } => !dry_run,
             Self::Agent(request) => request.needs_write(),
             Self::OnBehalf { request, .. } => request.needs_write(),
         }

@@ -13,6 +13,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use ledger::Ledger;
 use notice::Notice;
+pub(super) use notice::test_variables;
 use pengine::outcome::Tense;
 use pengine_control::{AgentRequest, Evidence, Lifetime, Reply, Request};
 use pengine_controller::alerts::IncidentRecipient;
@@ -123,7 +124,7 @@ impl IncidentReporter {
         }
         for (recipient, mut ledger, call) in calls {
             let failure = self.failures.remove(&recipient);
-            if matches!(call.await, Ok(true)) {
+            if matches!(call.await, Ok(Ok(()))) {
                 ledger.note_delivery();
                 self.unconfirmed.insert(recipient, ledger);
                 // The next look records that, and the next coordinator would repeat the notice until then.

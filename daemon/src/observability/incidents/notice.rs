@@ -40,7 +40,6 @@ pub(super) struct Minority {
 impl Notice {
     /// The variables for an alert agent. `cluster` is the name of the cluster.
     pub(super) fn variables(&self, cluster: &str, outcome: &[String]) -> impl Iterator<Item = (String, String)> + use<> {
-        let time = |at: i64| Timestamp::from_second(at).map_or_else(|_| at.to_string(), |at| at.to_string());
         let (began, ended) = (time(self.began), self.ended.map(time));
         let (status, word, lead) = match &ended {
             None => ("firing", "Incident", format!("It began at {began}:")),
@@ -59,20 +58,56 @@ impl Notice {
             lines.push(format!("* {} more, which 'pengine status' lists", self.omitted));
         }
         let text = lines.join("\n");
-        let json = serde_json::json!({
-            "id": self.id, "status": status, "cluster": cluster, "began": began, "ended": ended,
-            "summary": summary, "outcome": outcome, "details": details, "text": without_markup(&text),
-        });
+        Message { id: self.id.clone(), status, cluster, began, ended, summary, outcome, details, text }.variables()
+    }
+}
+
+/// The variables of a test. It has its own status, so that no receiver waits for the end of an incident.
+pub(in crate::observability) fn test_variables(
+    cluster: &str,
+    node: &str,
+    now: i64,
+) -> impl Iterator<Item = (String, String)> + use<> {
+    let summary = format!("[{cluster}] Test alert from {node}").replace(char::is_control, " ");
+    let detail = "This is not an incident. An administrator has run 'pengine cluster test-alert'.".to_owned();
+    let (id, text) = (format!("test-{node}-{now}"), format!("{summary}\n{detail}"));
+    Message { id, status: "test", cluster, began: time(now), ended: None, summary, outcome: None, details: vec![detail], text }
+        .variables()
+}
+
+/// What a recipient gets. These are the fields of a webhook's JSON.
+#[derive(Serialize)]
+struct Message<'a> {
+    id: String,
+    status: &'a str,
+    cluster: &'a str,
+    began: String,
+    ended: Option<String>,
+    summary: String,
+    outcome: Option<String>,
+    details: Vec<String>,
+    text: String,
+}
+
+impl Message<'_> {
+    fn variables(mut self) -> impl Iterator<Item = (String, String)> + use<> {
+        let text = std::mem::take(&mut self.text);
+        self.text = without_markup(&text);
+        let json = serde_json::json!(self).to_string();
         [
-            ("desc", summary),
-            ("incident_id", self.id.clone()),
-            ("incident_status", status.to_owned()),
+            ("desc", self.summary),
+            ("incident_id", self.id),
+            ("incident_status", self.status.to_owned()),
             ("incident_text", text),
-            ("incident_json", json.to_string()),
+            ("incident_json", json),
         ]
         .into_iter()
         .map(|(name, value)| (format!("CRM_alert_{name}"), value))
     }
+}
+
+fn time(at: i64) -> String {
+    Timestamp::from_second(at).map_or_else(|_| at.to_string(), |at| at.to_string())
 }
 
 /// Chat services show `text`, and a failing service chooses some of its words. They must not call everybody, or hide a link.

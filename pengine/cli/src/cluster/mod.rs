@@ -21,6 +21,7 @@ mod setup;
 mod shutdown;
 mod steps;
 mod tar_entry;
+mod test_alert;
 mod units;
 
 use std::path::{Path, PathBuf};
@@ -152,6 +153,8 @@ enum ClusterCommand {
     RestartDaemon,
     /// Check on all nodes what no CIB shows: agents, secrets, units, fence devices, and the times of corosync, watchdog and sbd
     Doctor,
+    /// Send a test message through the configured alerts from each node, and report whether it was delivered
+    TestAlert(test_alert::TestAlertArgs),
     /// Collect a support bundle from all nodes: saved inputs, logs, settings, versions and the history of fencing, with secrets masked
     Report(ReportArgs),
 }
@@ -259,6 +262,7 @@ impl ClusterArgs {
                 self.machines.with_members(|members| Handover::new(Kind::HandBack, members)?.run(self.dry_run))
             }
             ClusterCommand::RestartDaemon => restart_daemon::run(&Steering::of(socket), self.dry_run),
+            ClusterCommand::TestAlert(args) => args.run(&self.machines, socket, self.dry_run),
             ClusterCommand::Doctor => return self.machines.with_members(doctor::run),
             ClusterCommand::Report(args) => self.machines.with_members(|members| args.run(members, socket, self.dry_run)),
             ClusterCommand::Propagate { reload } => self.propagate(socket, *reload),

@@ -46,6 +46,11 @@ impl<'c> Selection<'c> {
         }
     }
 
+    /// The first of the attributes that are selected by name.
+    pub(super) fn first_attribute(&self) -> Option<&'c str> {
+        self.attributes.as_ref()?.first().copied()
+    }
+
     /// Whether an event is selected.
     pub(super) fn has(&self, happened: &AlertEvent<'_>) -> bool {
         match happened {

@@ -7,6 +7,7 @@
 mod agents;
 mod event;
 mod incident_recipients;
+mod test_alert;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,6 +19,7 @@ use crate::core::{Member, Now, RemoteState, StateChange};
 use agents::AlertAgent;
 use event::AlertEvent;
 pub use incident_recipients::IncidentRecipient;
+pub use test_alert::test_calls;
 
 /// A call of an alert agent.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -126,3 +126,23 @@ fn each_recipient_has_what_is_its_own_and_what_is_for_all() {
     });
     assert_eq!(seen.collect::<Vec<_>>(), [("one@example.com", "me", "%c"), ("two@example.com", "all", "%H:%M:%S.%06N")]);
 }
+
+#[test]
+fn a_test_is_of_a_selected_kind_and_about_nothing_real() {
+    let cib = cib(r#"<alert id="all" path="/a"><recipient id="one" value="ann"/><recipient id="two" value="ben">
+          <meta_attributes id="m"><nvpair id="n" name="incidents" value="true"/></meta_attributes></recipient></alert>
+        <alert id="f" path="/a"><select><select_fencing/></select></alert>
+        <alert id="r" path="/a"><select><select_resources/></select></alert>
+        <alert id="t" path="/a"><select><select_attributes><attribute id="i" name="site"/></select_attributes></select></alert>"#);
+    let (of_events, of_incidents) = test_calls("alice", &cib, NOW.epoch_s);
+    assert_eq!(
+        told(of_events, &["kind", "node", "rsc", "attribute_name"]).iter().map(|line| line.trim_end()).collect::<Vec<_>>(),
+        [
+            "node test-alert-from-alice",
+            "fencing test-alert-from-alice",
+            "resource alice test-alert-from-alice",
+            "attribute test-alert-from-alice  site"
+        ]
+    );
+    assert_eq!(told(of_incidents, &["kind", "recipient"]), ["incident ben"]);
+}
