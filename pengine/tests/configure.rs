@@ -102,6 +102,7 @@ fn errors_name_the_word_and_change_nothing() {
     fs::write(scratch.folder.path().join("new.crm"), "primitive db \\\n  systemd:mysql \\\n  mta priority=1\nfoo\n").unwrap();
     let messages = scratch.refused(&["load", "update", "new.crm"]);
     assert!(messages.contains("new.crm:4:1") && messages.contains("there is no command 'foo'"), "{messages}");
+    assert!(scratch.refused(&["show", "type:alert"]).contains("nothing in the configuration matches type:alert"));
     assert!(scratch.refused(&["show", "nobody"]).contains("there is no element with the id nobody"));
 }
 

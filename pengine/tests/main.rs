@@ -42,6 +42,7 @@ mod output_formats;
 mod planted_mistakes;
 mod practice;
 mod questions;
+mod renaming;
 mod report;
 mod roll;
 mod root_causes;

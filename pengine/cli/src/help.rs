@@ -29,6 +29,9 @@ const CONFIGURE: &[Group] = &[
 const TIPS: &[(&str, &str)] = &[
     ("config", "'pengine configure show' shows the configuration"),
     ("constraint", "'pengine configure location', 'colocation' and 'order' add constraints"),
+    ("constraints", "'pengine configure show related:RESOURCE' shows the constraints of a resource"),
+    ("show", "'pengine configure show ID' shows a part of the configuration, and 'pengine status' the state"),
+    ("locate", "'pengine resource list RESOURCE' shows where a resource runs"),
     ("stonith", "'pengine resource create ID stonith:AGENT' adds a fence device, and 'pengine node fence NODE' fences a node"),
     ("fence", "'pengine node fence NODE' fences a node"),
     ("standby", "'pengine node standby NODE' puts a node in standby"),

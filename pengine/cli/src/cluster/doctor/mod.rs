@@ -40,7 +40,14 @@ pub(super) fn examine_all(members: &[Member<'_>]) -> Result<Findings, CommandErr
     let manager = if own.is_active("pacemaker") { Manager::Pacemaker } else { Manager::Pengined };
     let cib = manager.cib(here).map_err(|error| {
         let handover = own.unfinished_handover().or_else(|| own.closed_gate());
-        let problem = handover.unwrap_or_else(|| format!("start the cluster on this machine first: {}", error.message));
+        let problem = handover.unwrap_or_else(|| {
+            if own.is_installed(manager.unit()) && own.is_stopped(manager.unit()) {
+                "the cluster isn't running on this machine, and the checks need its configuration. Run 'pengine cluster start' first"
+                    .to_owned()
+            } else {
+                format!("start the cluster on this machine first: {}", error.message)
+            }
+        });
         CommandError::new(status::DISCONNECTED, problem)
     })?;
     let mut problems: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();

@@ -128,7 +128,7 @@ impl ShowArgs {
         if unknown.is_empty() {
             return Ok(());
         }
-        Err(CommandError::new(status::CANNOT_CREATE, format_args!("there is no element with the id {}", unknown.join(", "))))
+        Err(CommandError::new(status::CANNOT_CREATE, super::selectors::describe_unknown(&unknown)))
     }
 }
 

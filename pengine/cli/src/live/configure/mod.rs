@@ -8,6 +8,7 @@ mod editor;
 mod groups;
 mod log;
 mod new_resource;
+mod renaming;
 mod selectors;
 mod short_forms;
 mod syntax;
@@ -15,7 +16,7 @@ mod syntax;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
-use pengine::crm_language::{quote_word, rename, set_value};
+use pengine::crm_language::{quote_word, set_value};
 use pengine_control::exit_status;
 
 use super::super::CommandError;
@@ -300,9 +301,7 @@ impl ConfigureArgs {
             ConfigureCommand::Diff { file: Some(file), .. } => return log::diff_with_file(daemon, file),
             ConfigureCommand::Diff { number, .. } => return log::diff(daemon, *number),
             ConfigureCommand::Undo(args) => return args.run(daemon),
-            ConfigureCommand::Rename { old, new, edit } => {
-                return change(&document, edit, std::slice::from_ref(old), |cib| rename(cib, old, new));
-            }
+            ConfigureCommand::Rename { old, new, edit } => return renaming::run(&document, old, new, edit),
             // `LiveCommand::as_check` has passed it on.
             ConfigureCommand::Verify => return Ok(()),
             ConfigureCommand::Set { settings, ask, edit } => {

@@ -9,6 +9,19 @@ pub(super) fn expand(cib: &EditableCib, words: &[String]) -> Vec<String> {
     words.iter().flat_map(ids).collect()
 }
 
+/// Says why these words show nothing.
+pub(super) fn describe_unknown(words: &[&str]) -> String {
+    let (selectors, ids): (Vec<&str>, Vec<&str>) = words.iter().partition(|word| word.contains([':', '*']));
+    let mut problems = Vec::new();
+    if !ids.is_empty() {
+        problems.push(format!("there is no element with the id {}", ids.join(", ")));
+    }
+    if !selectors.is_empty() {
+        problems.push(format!("nothing in the configuration matches {}", selectors.join(", ")));
+    }
+    problems.join(", and ")
+}
+
 fn selected(cib: &EditableCib, word: &str) -> Vec<String> {
     let all =
         cib.section("configuration").into_iter().flat_map(ElementRef::descendants).filter_map(|at| Some((name_of(at)?, at)));
