@@ -136,7 +136,8 @@ fn server_obstacles(cluster: &RunningCluster, address: &str, setup: &Setup, name
 /// A sentence for each node that can't connect to the server.
 fn closed_ports(cluster: &RunningCluster, address: &str) -> Result<Vec<String>, CommandError> {
     let port = cluster.configuration.device_port();
-    let connect = format!(r#"timeout 10 bash -c ': <"/dev/tcp/$0/{port}"' {} || echo closed"#, quote(address));
+    // Under sshd, bash would read .bashrc, which may print something.
+    let connect = format!(r#"timeout 10 bash --norc -c ': <"/dev/tcp/$0/{port}"' {} || echo closed"#, quote(address));
     let mut found = Vec::new();
     for host in &cluster.hosts {
         if !host.machine().text(&connect)?.is_empty() {
