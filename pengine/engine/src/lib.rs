@@ -64,7 +64,7 @@ pub mod outcome {
     pub use crate::analysis::audit::loops::Loop;
     pub use crate::analysis::audit::situation::{Prediction, Situation};
     pub use crate::analysis::outcome::{Act, Effect, EffectKind, Groups, MissingVotes, Outcome, Override, State, Step};
-    pub use crate::report::outcome::Tense;
+    pub use crate::report::outcome::{Tense, downtime_text};
 }
 
 /// Plans for taking one node after the other out of service.
@@ -88,8 +88,8 @@ pub mod search {
 pub mod history {
     // The programs of this project share the action log. It is no part of the API.
     pub use crate::report::history::{
-        ActionLog, Actions, Clues, Departure, DownLink, Ending, Incident, LogEntry, LogEvent, LogLine, LoggedFencing,
-        LoggedOperation, Passage, PastChange, PastFencing, Reset,
+        ActionLog, Actions, Availability, Clues, Departure, DownLink, Ending, Gap, Incident, LogEntry, LogEvent, LogLine,
+        LoggedFencing, LoggedOperation, PAUSE_S, Passage, PastChange, PastFencing, Reset, ServiceOutage,
     };
     pub use crate::report::history::{
         Author, Cause, Decision, DecisionDetails, Decisions, History, HistoryEntry, Moment, NodeChange, PlannedChange, Requested,

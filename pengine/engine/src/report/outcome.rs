@@ -144,9 +144,9 @@ fn clause(alike: &[&Effect], has_places: bool, tense: Tense) -> String {
     if let Some((&least, &most)) = times.as_ref().and_then(|times| times.iter().min().zip(times.iter().max())) {
         if let Some(count) = first.interruptions {
             let (verb, bound) = (if is_plural { "were" } else { "was" }, if least == most && most > 0 { "" } else { "at most " });
-            return format!("{subject} {verb} interrupted {count} times, for {bound}{} in all", duration_text(most.max(1)));
+            return format!("{subject} {verb} interrupted {count} times, for {bound}{} in all", downtime_text(most.max(1)));
         }
-        let time = format!("{} {}", if least == most && most > 0 { "after" } else { "within" }, duration_text(most.max(1)));
+        let time = format!("{} {}", if least == most && most > 0 { "after" } else { "within" }, downtime_text(most.max(1)));
         return format!("{subject} {} back{} {time}", if is_plural { "were" } else { "was" }, place("on", &first.to));
     }
     if (kind, tense, has_places) == (EffectKind::Switch, Tense::Present, true) {
@@ -197,10 +197,13 @@ fn verbs(effect: &Effect, tense: Tense) -> [&'static str; 2] {
     }
 }
 
-fn duration_text(seconds: u64) -> String {
+/// The length of an outage in words.
+#[must_use]
+pub fn downtime_text(seconds: u64) -> String {
     match seconds {
         0..=120 => format!("{seconds} s"),
-        121..=7200 => format!("{} min", seconds.div_ceil(60)),
+        121..=7200 if seconds.is_multiple_of(60) => format!("{} min", seconds / 60),
+        121..=7200 => format!("{} min {} s", seconds / 60, seconds % 60),
         _ => format!("{} h {} min", seconds / 3600, seconds % 3600 / 60),
     }
 }

@@ -11,7 +11,7 @@ use crate::analysis::outcome::{Act, EffectKind, Outcome, Step};
 use crate::read::history::matching::base_name;
 
 /// A new plan that comes so many seconds after the last action begins a new incident.
-pub(super) const PAUSE_S: i64 = 60;
+pub const PAUSE_S: i64 = 60;
 
 /// An event with all that has followed from it.
 #[derive(Debug, Clone, PartialEq)]
@@ -23,13 +23,20 @@ pub struct Incident {
     pub is_failure: bool,
     /// What it came to.
     pub outcome: Outcome,
+    /// The primitives that an earlier incident has left down.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    found_down: BTreeSet<String>,
 }
 
 impl Incident {
     /// Whether it brings back a resource or a primary that an earlier incident has left down.
     pub(super) fn ends_outage(&self) -> bool {
-        let mut effects = self.outcome.effects.iter();
-        effects.any(|effect| matches!(effect.kind, EffectKind::Start | EffectKind::Promote) && effect.downtime_s.is_some())
+        // What was on a lost node comes back by a move or a restart.
+        let mut measured = self.outcome.effects.iter().filter(|effect| effect.downtime_s.is_some());
+        measured.any(|effect| {
+            matches!(effect.kind, EffectKind::Start | EffectKind::Promote)
+                || effect.resources.iter().any(|name| self.found_down.contains(name))
+        })
     }
 }
 
@@ -49,6 +56,7 @@ pub(super) struct OpenIncident<'m> {
     down_since: BTreeMap<String, i64>,
     /// The primitives that have failed or were stopped in this incident.
     hit: BTreeSet<String>,
+    found_down: BTreeSet<String>,
 }
 
 fn is_failure(cause: &Cause) -> bool {
@@ -65,7 +73,8 @@ impl<'m> OpenIncident<'m> {
             down_since.extend(left.resources(EffectKind::is_outage).into_iter().filter_map(since));
         }
         let (steps, actions, unfinished, hit) = Default::default();
-        Self { input, is_failure: false, first, last: first, steps, shown: 0, actions, unfinished, down_since, hit }
+        let found_down = down_since.keys().cloned().collect();
+        Self { input, is_failure: false, first, last: first, steps, shown: 0, actions, unfinished, down_since, hit, found_down }
     }
 
     /// Whether the next moment belongs to it. What people do begins a new incident, and so does a new failure after the recovery.
@@ -158,6 +167,6 @@ impl<'m> OpenIncident<'m> {
         let acted_on: BTreeSet<&String> = self.steps.iter().map(|step| &step.subject).chain(&self.hit).collect();
         outcome.effects.retain(|effect| effect.kind.is_outage() || effect.resources.iter().any(|name| acted_on.contains(name)));
         add_downtimes(&mut outcome, &self.actions, |name| self.down_since.get(name).copied());
-        Incident { input: self.input.to_owned(), is_failure: self.is_failure, outcome }
+        Incident { input: self.input.to_owned(), is_failure: self.is_failure, outcome, found_down: self.found_down.clone() }
     }
 }

@@ -29,8 +29,11 @@ pub use cause::{Author, Cause, NodeChange, causes};
 pub use decision::{Decision, Decisions, Selection};
 pub use details::{DecisionDetails, TransitionDetails};
 pub use entry::{History, HistoryEntry};
-pub use incident::Incident;
-pub use log::{ActionLog, Actions, Clues, Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
+pub use incident::{Incident, PAUSE_S};
+pub use log::{
+    ActionLog, Actions, Availability, Clues, Ending, Gap, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage,
+    ServiceOutage,
+};
 pub use moment::{Moment, PlannedChange};
 pub use past::{Departure, DownLink, LogLine, PastChange, PastFencing, Reset};
 pub use request::Requested;

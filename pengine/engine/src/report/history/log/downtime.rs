@@ -2,27 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{ActionLog, Ending, LogEntry, LogEvent, LoggedOperation, Passage};
+use super::replay::Replay;
+use super::{ActionLog, Ending, LogEntry, LoggedOperation};
 use crate::analysis::audit::roll::Survey;
 use crate::analysis::audit::{Premises, service_of};
-use crate::analysis::interruption::{InterruptionKind, Measurement};
+use crate::analysis::interruption::Measurement;
 use crate::analysis::outcome::{Effect, EffectKind, Groups, Outcome};
 use crate::cib::Cib;
-use crate::model::Settings;
+use crate::model::{Cluster, Settings};
 use crate::read::history::matching::base_name;
 use crate::schedule::Snapshot;
 
 /// The operations that change what runs, in the order that they have in a transition.
 const OPERATIONS: [&str; 6] = ["monitor", "demote", "migrate_from", "stop", "start", "promote"];
-
-/// Follows the nodes on which a service serves its users.
-struct Replay {
-    nodes: BTreeSet<String>,
-    kind: InterruptionKind,
-    down_since_ms: Option<i64>,
-    total_ms: u64,
-    times: usize,
-}
 
 impl ActionLog {
     /// How long each operation took when it last succeeded on each node.
@@ -51,29 +43,38 @@ impl ActionLog {
     pub fn losses(&self, before: &Survey, since: i64, cib: &Cib, settings: &Settings) -> Option<Outcome> {
         self.entries.first().filter(|first| first.time <= since)?;
         let cluster = Snapshot::read(cib, settings).run.cluster;
-        let primitives = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive());
-        let services: BTreeMap<&str, &str> =
-            primitives.map(|(id, resource)| (base_name(&resource.id), service_of(&cluster, id))).collect();
-        let running = before.services.iter().filter(|(_, was)| !was.nodes.is_empty() && !was.is_connection);
-        let mut replays: BTreeMap<&str, Replay> =
-            running.map(|(service, was)| (service.as_str(), Replay::of(&was.nodes, &was.primaries))).collect();
-        for entry in self.in_causal_order(since) {
-            match &entry.event {
-                LogEvent::Operation(call) => {
-                    let replay = services.get(base_name(&call.resource)).and_then(|service| replays.get_mut(service));
-                    replay.into_iter().for_each(|replay| replay.follow(entry, call));
-                }
-                LogEvent::Membership { change: Passage::Lost, .. } => replays.values_mut().for_each(|replay| replay.leave(entry)),
-                _ => {}
-            }
+        let mut replays = BTreeMap::new();
+        for (service, was) in before.services.iter().filter(|(_, was)| !was.nodes.is_empty() && !was.is_connection) {
+            let is_of_primary = !was.primaries.is_empty();
+            let nodes = if is_of_primary { &was.primaries } else { &was.nodes };
+            replays.insert(service.clone(), Replay::on(nodes.clone(), is_of_primary));
         }
+        self.replay(since, &cluster, &mut replays);
         let after = Survey::of(cib, settings, &Premises::default());
-        let loss = |(service, replay): (&str, Replay)| {
-            let now = after.services.get(service)?;
-            let present = if replay.kind == InterruptionKind::Demoted { &now.primaries } else { &now.nodes };
-            replay.into_effect(service, present)
+        let loss = |(service, replay): (String, Replay)| {
+            let now = after.services.get(&service)?;
+            let present = if replay.is_of_primary { &now.primaries } else { &now.nodes };
+            effect_of(replay, &service, present)
         };
         Some(Outcome { effects: replays.into_iter().filter_map(loss).collect(), ..Outcome::default() }.ranked(&Groups::of(cib)))
+    }
+
+    /// Lets the replay of each service follow the entries since some time.
+    pub(super) fn replay(&self, since: i64, cluster: &Cluster, replays: &mut BTreeMap<String, Replay>) {
+        let primitives = cluster.resources.iter().filter(|(_, resource)| resource.is_primitive());
+        let services: BTreeMap<&str, &str> =
+            primitives.map(|(id, resource)| (base_name(&resource.id), service_of(cluster, id))).collect();
+        for entry in self.in_causal_order(since) {
+            if let Some(call) = entry.operation() {
+                if let Some(replay) = services.get(base_name(&call.resource)).and_then(|&service| replays.get_mut(service)) {
+                    replay.follow(entry, call);
+                }
+            } else {
+                for replay in replays.values_mut() {
+                    replay.follow_node(entry);
+                }
+            }
+        }
     }
 
     /// Times have whole seconds and come from several clocks, so they can't order the operations of one transition.
@@ -91,61 +92,27 @@ impl ActionLog {
     }
 }
 
-impl Replay {
-    fn of(nodes: &BTreeSet<String>, primaries: &BTreeSet<String>) -> Self {
-        let (nodes, kind) =
-            if primaries.is_empty() { (nodes, InterruptionKind::Stopped) } else { (primaries, InterruptionKind::Demoted) };
-        Self { nodes: nodes.clone(), kind, down_since_ms: None, total_ms: 0, times: 0 }
+/// `present` are the nodes that the replay should have come to. If it hasn't, the logs lack some actions.
+fn effect_of(replay: Replay, service: &str, present: &BTreeSet<String>) -> Option<Effect> {
+    let [missing, unknown, back] = if replay.is_of_primary {
+        [EffectKind::NoPrimary, EffectKind::MaybeNoPrimary, EffectKind::PromoteAgain]
+    } else {
+        [EffectKind::Down, EffectKind::MaybeDown, EffectKind::Restart]
+    };
+    if present.is_empty() {
+        return Some(Effect::new(missing, service));
     }
-
-    fn follow(&mut self, entry: &LogEntry, call: &LoggedOperation) {
-        let is_of_primary = self.kind == InterruptionKind::Demoted;
-        match (call.operation.as_str(), call.result) {
-            (_, Ending::Cancelled) => {}
-            ("stop", _) | ("monitor", Ending::Failed) => self.leave(entry),
-            ("demote", _) if is_of_primary => self.leave(entry),
-            ("promote", Ending::Done) if is_of_primary => self.arrive(entry, call),
-            ("start" | "migrate_from", Ending::Done) if !is_of_primary => self.arrive(entry, call),
-            _ => {}
-        }
+    if replay.nodes != *present {
+        return Some(Effect::new(unknown, service));
     }
-
-    fn leave(&mut self, entry: &LogEntry) {
-        if self.nodes.remove(&entry.node) && self.nodes.is_empty() {
-            self.down_since_ms = Some(entry.time.saturating_mul(1000));
-            self.times += 1;
-        }
-    }
-
-    fn arrive(&mut self, entry: &LogEntry, call: &LoggedOperation) {
-        self.nodes.insert(entry.node.clone());
-        self.count_until(entry.time.saturating_mul(1000).saturating_add_unsigned(call.took_ms.unwrap_or(0)));
-    }
-
-    fn count_until(&mut self, time_ms: i64) {
-        let length = self.down_since_ms.take().map_or(0, |since| time_ms.saturating_sub(since));
-        self.total_ms = self.total_ms.saturating_add(u64::try_from(length).unwrap_or(0));
-    }
-
-    /// `present` are the nodes that the replay should have come to. If it hasn't, the logs lack some actions.
-    fn into_effect(self, service: &str, present: &BTreeSet<String>) -> Option<Effect> {
-        let [missing, unknown, back] = match self.kind {
-            InterruptionKind::Demoted => [EffectKind::NoPrimary, EffectKind::MaybeNoPrimary, EffectKind::PromoteAgain],
-            _ => [EffectKind::Down, EffectKind::MaybeDown, EffectKind::Restart],
-        };
-        if present.is_empty() {
-            return Some(Effect::new(missing, service));
-        }
-        if self.nodes != *present {
-            return Some(Effect::new(unknown, service));
-        }
-        (self.times > 0).then(|| Effect {
-            to: Vec::from_iter(self.nodes),
-            downtime_s: Some(self.total_ms.saturating_add(500) / 1000),
-            interruptions: Some(self.times).filter(|&times| times > 1),
-            ..Effect::new(back, service)
-        })
-    }
+    let times = replay.closed.len();
+    let total_ms = replay.closed.iter().filter_map(|gap| gap.length_ms).fold(0, u64::saturating_add);
+    (times > 0).then(|| Effect {
+        to: Vec::from_iter(replay.nodes),
+        downtime_s: Some(total_ms.saturating_add(500) / 1000),
+        interruptions: Some(times).filter(|&times| times > 1),
+        ..Effect::new(back, service)
+    })
 }
 
 #[cfg(test)]
@@ -154,6 +121,7 @@ mod tests {
     use super::*;
     use crate::analysis::audit::Audit;
     use crate::crm_language::parse;
+    use crate::history::LogEvent;
 
     /// The losses of a service that ran on a at time 10, and runs on b now. A step has a time, a transition, an operation, a node and a
     /// duration.

@@ -3,13 +3,17 @@
 mod downtime;
 mod entry;
 mod merge;
+mod outages;
 mod outcome;
+mod replay;
 mod text;
 
 use std::collections::BTreeMap;
 
 pub use entry::{Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
+pub use outages::{Availability, ServiceOutage};
 pub(super) use outcome::add_downtimes;
+pub use replay::Gap;
 pub use text::{Actions, Clues};
 pub(super) use text::{TimeSpent, interruption};
 
@@ -70,7 +74,9 @@ impl ActionLog {
         text.lines().filter_map(|line| serde_json::from_str(line).ok())
     }
 
-    pub(super) fn entries(&self) -> &[LogEntry] {
+    /// Each event once, the oldest first.
+    #[must_use]
+    pub fn entries(&self) -> &[LogEntry] {
         &self.entries
     }
 
