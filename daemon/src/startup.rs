@@ -21,24 +21,25 @@ use tracing::{error, info, warn};
 
 use crate::cli::{Cli, Options, ProcessContext, UsageError};
 use crate::disk::{
-    self, ActionLogWriter, Archive, CibFile, Disk, EvidenceStore, InstanceStore, Lock, PacemakerFile, RuntimeFile, RuntimeWriter,
-    Store,
+    self, ActionLogWriter, Archive, CibFile, Disk, EvidenceStore, InstanceStore, Lock, PacemakerFile, RecordStore, RuntimeFile,
+    RuntimeWriter, Store,
 };
 use crate::event_loop::{Clock, EventLoop, Exit, Sources};
 use crate::executor::{self, AlertRunner, Executor, ExecutorSettings, Sharing, forget_memo, running_program};
 use crate::inbox::Inbox;
 use crate::inspection::Inspections;
 use crate::machine::{Machine, Network};
-use crate::membership::{self, InputSource, Standalone};
+use crate::membership::{self, InputSource, RecordSharing, Standalone};
 #[cfg(feature = "corosync")]
 use crate::membership::{Corosync, CorosyncError};
 use crate::mode::{COROSYNC, Mode, ModeError};
 use crate::observability::{
-    IncidentRecords, IncidentReporter, Logging, Metrics, Notifier, Reloader, Signals, TestAlerts, Watchdog, WatchdogError,
+    ChangeFinder, IncidentRecords, IncidentReporter, Logging, Metrics, Notifier, Recorder, Reloader, Signals, TestAlerts,
+    Watchdog, WatchdogError,
 };
 use crate::release::{self, RunningInstances};
 use crate::sbd::Sbd;
-use crate::server::{Ending, PacemakerSockets, SbdLink, Server};
+use crate::server::{Ending, PacemakerSockets, RecordSource, SbdLink, Server};
 use crate::{helpers, memory, open_files, other_manager, preflight, restart_check, self_checks, usage};
 
 /// The variable that says in which state the node joins (NODE-38).
@@ -356,6 +357,18 @@ impl OwnNode {
         }
     }
 
+    /// The way to give the other nodes new lines of the record.
+    #[cfg_attr(not(feature = "corosync"), expect(unused_variables))]
+    fn exchange_record(&self, store: &Arc<RecordStore>) -> Option<RecordSharing> {
+        match self {
+            Self::Alone(_) => None,
+            #[cfg(feature = "corosync")]
+            Self::Cluster { corosync, .. } => {
+                corosync.exchange_record(Arc::clone(store)).inspect_err(|error| warn!("{error}")).ok()
+            }
+        }
+    }
+
     /// Connects it to the other nodes.
     fn connect(self, inbox: Inbox) -> Result<Network, StartError> {
         match self {
@@ -428,8 +441,9 @@ async fn start(options: &Options, program: Option<PathBuf>) -> Result<Daemon, St
     let (inbox, receiver) = Inbox::new();
     let inbox = inbox.with_private_parameters(PrivateParameters::of_machine(settings.ocf_roots.clone()));
 
-    let server =
-        Server::bind(&options.server)?.with_store(store.folder().to_owned()).with_inputs(own_node.exchange_inputs(&archive));
+    let server = Server::bind(&options.server)?.with_store(store.folder().to_owned());
+    let other_nodes = own_node.exchange_inputs(&archive);
+    let server = server.with_inputs(other_nodes.clone());
     let evidence = Arc::new(EvidenceStore::in_state(&options.state));
     let server = server.with_evidence(Arc::clone(&evidence));
     let pacemaker_sockets = pacemaker_sockets(options, &server, &inbox, own_node.name(), program.clone())?;
@@ -476,6 +490,14 @@ async fn start(options: &Options, program: Option<PathBuf>) -> Result<Daemon, St
         let metrics = Metrics::bind(address).await.map_err(StartError::io("can't listen for metrics"))?;
         tokio::spawn(metrics.serve(inbox.clone(), inspections.clone()));
     }
+    let record = Arc::new(RecordStore::in_state(&options.state));
+    let changes = ChangeFinder::new(name.clone(), store.folder().to_owned(), options.generations);
+    let mut recorder = Recorder::new(Arc::clone(&record), changes, archive.folder().to_owned());
+    if options.inputs > 0 {
+        recorder = recorder.with_incidents(name.clone(), archive.folder().to_owned(), other_nodes);
+    }
+    let recorder = recorder.start(&inbox, inspections.clone(), own_node.exchange_record(&record));
+    let server = server.with_record(RecordSource { store: record, recorder });
     let network = own_node.connect(inbox.clone())?;
     // This is the last step that can fail. If services are left from an earlier run, the watchdog must not be fed yet.
     if let Some(watchdog) = watchdog.as_mut().filter(|_| node.reliability(clock.now()) != Reliability::Unreliable) {

@@ -17,6 +17,7 @@ mod other_users;
 mod preflight;
 mod readers;
 mod real_cluster;
+mod record;
 #[cfg(feature = "remote")]
 mod remote_daemon;
 #[cfg(feature = "remote")]

@@ -17,8 +17,9 @@ use crate::layout::token_field;
 use crate::problem::Problem;
 use crate::session::{Draft, Rights, Secret, Session};
 
-/// How many of the newest changes are listed.
+/// How many of the newest changes are listed, and how many of the scores that agents have written.
 const LISTED: usize = 50;
+const LISTED_SCORES: usize = 5;
 
 const OF_AGENT: &str = "A resource agent may have written this, so the console doesn't offer to undo it.";
 
@@ -86,12 +87,27 @@ pub(super) async fn element(app: &App, session: &Session) -> Markup {
                 Err(problem) => p.verdict.notable { "The changes can't be shown: " (problem) },
                 Ok(entries) if entries.is_empty() => p { "This node has saved no changes yet. Each one will be here, with its author." },
                 Ok(entries) => {
-                    ol.edits { @for entry in entries.iter().rev().take(LISTED) { (item(session, entry)) } }
-                    @if entries.len() > LISTED { p { "These are the newest " (LISTED) ". " code { "pengine configure log" } " shows all." } }
+                    @let listed = newest(&entries);
+                    ol.edits { @for entry in &listed { (item(session, entry)) } }
+                    @if listed.len() < entries.len() { p { "These are the newest. " code { "pengine configure log --all" } " shows all." } }
                 }
             }
         }
     }
+}
+
+/// The newest first. Scores don't push out the other changes.
+fn newest(entries: &[Entry]) -> Vec<&Entry> {
+    let (mut listed, mut scores) = (Vec::new(), 0);
+    for entry in entries.iter().rev() {
+        let is_routine = entry.is_routine();
+        scores += usize::from(is_routine);
+        if !is_routine || scores <= LISTED_SCORES {
+            listed.push(entry);
+        }
+    }
+    listed.truncate(LISTED);
+    listed
 }
 
 fn item(session: &Session, entry: &Entry) -> Markup {

@@ -99,7 +99,7 @@ fn decisions(Past { saved, damaged, entries }: &Past, evidence: &[Evidence]) -> 
             0 if !damaged.is_empty() => {},
             0 => p { "This node has no saved decisions. The daemon saves them on the node that decides for the cluster." },
             _ if entries.is_empty() => p { "The newest saved decisions have changed nothing." },
-            READ.. => p { "This is what the newest " (READ) " saved decisions did. " code { "pengine history" } " shows all." },
+            READ.. => p { "This is what the newest " (READ) " saved decisions did. " code { "pengine history --transitions" } " shows all." },
             _ => {},
         }
         (incidents::element(entries, evidence))

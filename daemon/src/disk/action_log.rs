@@ -2,8 +2,8 @@
 
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write as _};
-use std::os::unix::fs::OpenOptionsExt as _;
-use std::path::Path;
+use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::time::{Duration, Instant};
@@ -15,7 +15,8 @@ use tokio::task::{JoinHandle, spawn_blocking};
 use tracing::warn;
 
 use super::archive::check_room;
-use super::{folder, writer_end};
+use super::folder::{self, unless_rotated};
+use super::writer_end;
 
 /// A file is closed when it has this size.
 const FILE_BYTES: u64 = 256 * 1024;
@@ -99,6 +100,30 @@ fn write_until(folder: &Path, unwritten: &mut Vec<LogEntry>, waiting: &Receiver<
             Some(Err(RecvTimeoutError::Timeout | RecvTimeoutError::Disconnected)) | None => return file.sync_data(),
         }
     }
+}
+
+/// A file of the action log.
+#[derive(Debug)]
+pub(crate) struct LogFile {
+    pub(super) path: PathBuf,
+    pub(super) modified: i64,
+    pub(crate) text: String,
+}
+
+/// The files beside a directory of inputs that were written since some time, the oldest first.
+pub(crate) fn action_logs_since(inputs: &Path, since: Option<i64>) -> io::Result<Vec<LogFile>> {
+    let mut files = Vec::new();
+    for (_, path) in unless_rotated(folder::numbered(&action_log_folder(inputs), ACTION_LOG_PREFIX))?.into_iter().flatten().rev()
+    {
+        let Some(modified) = unless_rotated(path.metadata())?.map(|file| file.mtime()) else { continue };
+        if since.is_some_and(|since| modified < since) {
+            break;
+        }
+        let Some(bytes) = unless_rotated(std::fs::read(&path))? else { continue };
+        files.push(LogFile { path, modified, text: String::from_utf8_lossy(&bytes).into_owned() });
+    }
+    files.reverse();
+    Ok(files)
 }
 
 /// Appends entries at once and without a sync, for a practice cluster.

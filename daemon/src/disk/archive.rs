@@ -24,6 +24,11 @@ pub(super) fn check_room(folder: &Path) -> io::Result<()> {
     Ok(())
 }
 
+/// The inputs in a directory with their numbers, the oldest first.
+pub(crate) fn saved_inputs(inputs: &Path) -> io::Result<Vec<(u64, PathBuf)>> {
+    folder::numbered(inputs, PREFIX)
+}
+
 /// Where inputs are kept.
 #[derive(Debug)]
 pub struct Archive {

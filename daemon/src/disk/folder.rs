@@ -67,3 +67,11 @@ pub(super) fn remove(file: &Path) -> io::Result<()> {
         result => result,
     }
 }
+
+/// None for a file that its writer has removed meanwhile, because it was old.
+pub(super) fn unless_rotated<T>(result: io::Result<T>) -> io::Result<Option<T>> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        result => result.map(Some),
+    }
+}

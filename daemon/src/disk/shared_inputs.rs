@@ -8,11 +8,11 @@ use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use pengine_control::InputFile;
 use pengine_host::files::GzipPacker;
-use pengine_host::pacemaker::ACTION_LOG_PREFIX;
 use serde::{Deserialize, Serialize};
 
+use super::action_log::action_logs_since;
 use super::archive::PREFIX;
-use super::folder;
+use super::folder::{self, unless_rotated};
 
 /// A page ends with the file that reaches this size. Small pages don't hold up the cluster's other messages.
 const PAGE_BYTES: usize = 128 * 1024;
@@ -66,24 +66,11 @@ fn file_of(path: &Path, modified: i64, bytes: &[u8]) -> InputFile {
 
 /// The files of the action log that reach into the span of time, packed, the newest first. They come with the first page.
 fn action_logs(inputs: &Path, selection: Selection) -> io::Result<Vec<InputFile>> {
-    let (mut files, folder) = (Vec::new(), pengine_host::pacemaker::action_log_folder(inputs));
-    for (_, path) in unless_rotated(folder::numbered(&folder, ACTION_LOG_PREFIX))?.into_iter().flatten().rev() {
-        let Some(modified) = unless_rotated(fs::metadata(&path))?.map(|file| file.mtime()) else { continue };
-        if selection.since.is_some_and(|since| modified < since) {
-            break;
-        }
-        let Some(bytes) = unless_rotated(fs::read(&path))? else { continue };
-        files.push(file_of(&path, modified, &GzipPacker::default().pack(&String::from_utf8_lossy(&bytes))?));
+    let mut files = Vec::new();
+    for file in action_logs_since(inputs, selection.since)?.iter().rev() {
+        files.push(file_of(&file.path, file.modified, &GzipPacker::default().pack(&file.text)?));
     }
     Ok(files)
-}
-
-/// The archive removes old inputs meanwhile.
-fn unless_rotated<T>(result: io::Result<T>) -> io::Result<Option<T>> {
-    match result {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-        result => result.map(Some),
-    }
 }
 
 #[cfg(test)]

@@ -2,6 +2,8 @@
 
 #[cfg(feature = "corosync")]
 mod corosync;
+#[cfg(any(test, feature = "corosync"))]
+pub(crate) mod record_sync;
 mod standalone;
 
 use std::future::Future;
@@ -20,6 +22,9 @@ pub(crate) trait InputSource: std::fmt::Debug + Send + Sync {
     /// Those near a span of time, from each node that answers. This blocks.
     fn inputs(&self, since: Option<i64>, until: Option<i64>) -> Vec<pengine_control::NodeInputs>;
 }
+
+/// Sends new lines of the record to the other nodes. It never waits.
+pub(crate) type RecordSharing = Box<dyn Fn(Vec<String>) + Send>;
 
 /// Tells which nodes are online.
 pub trait MembershipSource: Send {

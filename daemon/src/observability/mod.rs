@@ -15,7 +15,7 @@ mod test_alert;
 mod watchdog;
 
 pub(crate) use durations::Durations;
-pub(crate) use incidents::{IncidentRecords, IncidentReporter};
+pub(crate) use incidents::{ChangeFinder, IncidentRecords, IncidentReporter, Recorder};
 pub use logging::{LogFormat, LogTarget, Logging};
 pub use metrics::Metrics;
 pub use notify::Notifier;

@@ -20,6 +20,7 @@ use tokio::time::timeout;
 
 use super::access::{Access, Peer, Policy};
 use super::lines::{Line, Lines};
+use super::record::RecordSource;
 use super::secrets::{Masking, call_masked, may_be_masked};
 use super::sender::{Sender, unknown_user};
 use super::watchers::Watchers;
@@ -47,6 +48,7 @@ pub(super) struct Connection {
     /// The folder of saved configurations, if the node has one.
     pub(super) store: Option<PathBuf>,
     pub(super) evidence: Option<Arc<crate::disk::EvidenceStore>>,
+    pub(super) record: Option<RecordSource>,
     pub(super) other_nodes: Option<Arc<dyn InputSource>>,
     pub(super) directories: Option<Arc<Directories>>,
     pub(super) test_alerts: Option<Arc<TestAlerts>>,
@@ -141,6 +143,14 @@ impl Connection {
     async fn respond_with_files(&self, call: Call, wanted: WantedFiles) -> io::Result<Response> {
         let caller = call.by.clone();
         let reply = call_masked(&self.inbox, call).await.reply;
+        if let (WantedFiles::Record, Reply::Cib { .. }, Some(record)) = (wanted, &reply, &self.record) {
+            let mut response = Response::from(reply);
+            match record.entries().await {
+                Ok(entries) => response.details.record = Some(entries),
+                Err(error) => response.reply = Reply::Refused(Refusal::Invalid { reason: error.to_string() }),
+            }
+            return Ok(response);
+        }
         let mut details = self.files(wanted, &reply).await?;
         if details.configurations.is_empty() && details.inputs.is_empty() {
             return Ok(Response { reply, details });
@@ -179,6 +189,8 @@ impl Connection {
                     details.evidence = spawn_blocking(move || evidence.all()).await??;
                 }
             }
+            // A practice cluster has none.
+            WantedFiles::Record => {}
         }
         Ok(details)
     }
@@ -229,6 +241,7 @@ enum WantedFiles {
     Configurations,
     InputsOfOthers { since: Option<i64>, until: Option<i64> },
     Evidence,
+    Record,
 }
 
 impl WantedFiles {
@@ -237,6 +250,7 @@ impl WantedFiles {
             Request::Configurations => Some(Self::Configurations),
             Request::InputsOfOthers { since, until } => Some(Self::InputsOfOthers { since, until }),
             Request::Evidence => Some(Self::Evidence),
+            Request::Record => Some(Self::Record),
             Request::OnBehalf { ref request, .. } => Self::of(request),
             _ => None,
         }

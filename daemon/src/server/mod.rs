@@ -6,6 +6,7 @@ mod lines;
 mod only_archive;
 mod pacemaker;
 mod places;
+mod record;
 #[cfg(test)]
 mod released_lines;
 mod secrets;
@@ -25,6 +26,7 @@ use connection::Connection;
 pub(crate) use pacemaker::{Ending, FAREWELL_ARGUMENT, OWN_MARK, PacemakerSockets, SbdLink};
 use pengine_control::Directories;
 use places::Places;
+pub(crate) use record::RecordSource;
 #[cfg(feature = "remote")]
 pub(crate) use secrets::call_masked;
 #[cfg(feature = "remote")]
@@ -88,6 +90,7 @@ pub struct Server {
     policy: Arc<Policy>,
     store: Option<PathBuf>,
     evidence: Option<Arc<EvidenceStore>>,
+    record: Option<RecordSource>,
     other_nodes: Option<Arc<dyn InputSource>>,
     directories: Option<Arc<Directories>>,
     test_alerts: Option<Arc<TestAlerts>>,
@@ -117,6 +120,7 @@ impl Server {
             policy: Arc::new(policy),
             store: None,
             evidence: None,
+            record: None,
             other_nodes: None,
             directories: None,
             test_alerts: None,
@@ -153,6 +157,11 @@ impl Server {
         Self { test_alerts: Some(Arc::new(test_alerts)), ..self }
     }
 
+    /// Lets clients read the record of incidents and changes.
+    pub(crate) fn with_record(self, record: RecordSource) -> Self {
+        Self { record: Some(record), ..self }
+    }
+
     /// Lets clients read the saved inputs of the other nodes.
     pub(crate) fn with_inputs(self, other_nodes: Option<Arc<dyn InputSource>>) -> Self {
         Self { other_nodes, ..self }
@@ -186,6 +195,7 @@ impl Server {
                                 inbox: inbox.clone(),
                                 store: self.store.clone(),
                                 evidence: self.evidence.clone(),
+                                record: self.record.clone(),
                                 other_nodes: self.other_nodes.clone(),
                                 directories: self.directories.clone(),
                                 test_alerts: self.test_alerts.clone(),

@@ -119,6 +119,7 @@ impl Peer {
                 inbox,
                 store: None,
                 evidence: None,
+                record: None,
                 other_nodes,
                 directories: None,
                 test_alerts: None,

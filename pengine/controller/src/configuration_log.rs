@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::agent::SecretNames;
 use pengine::cib::{EditableCib, ElementRef, TimeZone, format_utc};
 use pengine::crm_language::{ChangeKind, CommandChange, difference, difference_hiding};
+use pengine::report::lists::listed;
 use pengine::{AgentRecords, CibError};
 use pengine_control::SavedConfiguration;
 use serde::Serialize;
@@ -16,6 +17,12 @@ const REMOVAL_STEP: &str = ", before a removal";
 
 /// How many changed elements a summary names.
 const NAMED: usize = 3;
+
+/// The tools with which agents write node attributes.
+pub const TOOLS_OF_AGENTS: [&str; 2] = ["crm_attribute", "crm_master"];
+
+/// The settings with which people steer a cluster. Their values are never secret.
+const SWITCHES: [&str; 5] = ["standby", "maintenance", "maintenance-mode", "target-role", "is-managed"];
 
 /// A change of the configuration.
 #[derive(Debug, Serialize)]
@@ -83,10 +90,80 @@ impl Entry {
         let is_of_node = self.changes.iter().any(|change| change.element.starts_with("node "));
         let records = || AgentRecords::between(&self.before, &self.after);
         match self.program.as_deref() {
-            Some("crm_attribute") => is_of_node || !records().is_empty(),
+            // Between two saved configurations, a score may have gone up and down again.
+            Some(tool) if TOOLS_OF_AGENTS.contains(&tool) => self.changes.is_empty() || is_of_node || !records().is_empty(),
             // DRBD's handler uses the same programs as people do.
             _ => self.changes.len() == 1 && records().has_guard(),
         }
+    }
+
+    /// Whether a person has made it, and neither the cluster nor an agent. People set a standby with the agents' tool, too.
+    #[must_use]
+    pub fn is_of_person(&self) -> bool {
+        self.user.is_some() && (!self.may_be_of_agent() || self.changed_pairs().into_iter().any(|(pair, _)| is_switch(pair)))
+    }
+
+    /// Whether it is a score or a similar value, which an agent may write every minute.
+    #[must_use]
+    pub fn is_routine(&self) -> bool {
+        self.program.as_deref().is_some_and(|program| TOOLS_OF_AGENTS.contains(&program)) && !self.is_of_person()
+    }
+
+    /// Whether it only stops resources, and their removal may still follow.
+    #[must_use]
+    pub fn prepares_removal(&self) -> bool {
+        prepares_removal(&self.after)
+    }
+
+    /// The parameters and attributes that have got another value, each with that value, unless it was removed.
+    fn changed_pairs(&self) -> Vec<(ElementRef<'_>, Option<&str>)> {
+        let (before, after) = (values(&self.before), values(&self.after));
+        let mut changed = BTreeMap::new();
+        for cib in [&self.before, &self.after] {
+            for element in cib.section("configuration").into_iter().flat_map(ElementRef::descendants) {
+                if let Some(id) = element.id().filter(|id| before.get(id) != after.get(id)) {
+                    changed.insert(id, (element, after.get(id).copied()));
+                }
+            }
+        }
+        changed.into_values().collect()
+    }
+
+    /// The summary, with the names of the changed settings. It has no value that could be a secret.
+    #[must_use]
+    pub fn summary_with_settings(&self) -> String {
+        let mut settings = BTreeSet::new();
+        for (pair, value) in self.changed_pairs() {
+            let name = pair.attr("name").unwrap_or_default();
+            settings.insert(match value {
+                Some(value) if is_switch(pair) => format!("{name}={value}"),
+                Some(_) => name.to_owned(),
+                None => format!("without {name}"),
+            });
+        }
+        // The settings of a resource that comes or goes as a whole are no news.
+        let is_whole = |change: &CommandChange| change.kind != ChangeKind::Changed && change.element.starts_with("primitive ");
+        if settings.is_empty() || self.changes.iter().any(is_whole) {
+            return self.summary();
+        }
+        let list = |texts: &[String]| listed(&Vec::from_iter(texts.iter().map(String::as_str)));
+        let subjects = self.subjects();
+        let summary =
+            if self.changes.is_empty() && !subjects.is_empty() { format!("changed {}", list(&subjects)) } else { self.summary() };
+        format!("{summary} ({})", list(&Vec::from_iter(settings)))
+    }
+
+    /// The ids of the changed elements, and the names of the changed nodes.
+    #[must_use]
+    pub fn subjects(&self) -> Vec<String> {
+        let names = self.changes.iter().map(|change| self.name(&change.element));
+        let mut subjects: BTreeSet<String> = names.filter_map(|name| name.split_once(' ').map(|(_, id)| id.to_owned())).collect();
+        // A difference doesn't show that a secret has another value.
+        for (pair, _) in self.changed_pairs() {
+            let owner = pair.parent().and_then(ElementRef::parent);
+            subjects.extend(owner.and_then(|owner| owner.attr("uname").or(owner.id())).map(str::to_owned));
+        }
+        subjects.into_iter().collect()
     }
 
     /// What it did, as a sentence without subject.
@@ -181,6 +258,10 @@ impl Entry {
         undone.merge(&self.after, &self.before);
         undone
     }
+}
+
+fn is_switch(pair: ElementRef<'_>) -> bool {
+    pair.attr("name").is_some_and(|name| SWITCHES.contains(&name))
 }
 
 /// The values of the parameters and attributes of a configuration, by their ids.

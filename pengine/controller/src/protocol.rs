@@ -96,7 +96,7 @@ pub fn ask_of(request: Request, with_forecast: bool) -> (Ask, bool) {
         Request::Metrics => Ask::Metrics,
         Request::Refresh { resource, node } => Ask::Refresh { resource, node },
         // The core only checks the rights. The server adds the files.
-        Request::Configurations | Request::InputsOfOthers { .. } | Request::Evidence => Ask::Configurations,
+        Request::Configurations | Request::InputsOfOthers { .. } | Request::Evidence | Request::Record => Ask::Configurations,
         Request::FailResource { resource, node } => Ask::FailResource { resource, node },
         Request::SetMatchingAttributes { pattern, value, node, lifetime } => {
             Ask::SetMatchingAttributes { pattern, value, node, lifetime }

@@ -121,6 +121,9 @@ pub struct ReplyDetails {
     /// The answer to [`Request::Evidence`](crate::Request::Evidence), the oldest first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub evidence: Vec<crate::Evidence>,
+    /// The answer to [`Request::Record`](crate::Request::Record), the oldest first. A practice cluster has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub record: Option<Box<[crate::RecordEntry]>>,
     /// The answer to [`Request::Directories`](crate::Request::Directories). A practice cluster has none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub directories: Option<Box<Directories>>,

@@ -18,6 +18,7 @@ mod edit;
 mod event;
 mod evidence;
 mod forecast;
+mod record;
 mod request;
 mod status;
 
@@ -34,6 +35,7 @@ pub use edit::{Original, repeat_while_stale};
 pub use event::*;
 pub use evidence::{Clue, ClueSource, Evidence};
 pub use forecast::{Forecast, Step, StepKind};
+pub use record::{OutageState, RecordEntry, Recorded, RecordedAuthor, RecordedOutage};
 pub use request::*;
 pub use status::*;
 

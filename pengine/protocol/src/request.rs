@@ -105,6 +105,8 @@ pub enum Request {
     /// What the nodes have found out about the latest failures, in the [details](crate::ReplyDetails) of a
     /// [`Reply::Cib`].
     Evidence,
+    /// The record of incidents and of people's changes, in the [details](crate::ReplyDetails) of a [`Reply::Cib`].
+    Record,
     /// Records a failure of a resource, so that the cluster recovers it: [`Reply::Changed`].
     FailResource {
         /// The id of a primitive.
@@ -201,6 +203,7 @@ impl Request {
             | Self::Configurations
             | Self::InputsOfOthers { .. }
             | Self::Evidence
+            | Self::Record
             | Self::AwaitCluster
             | Self::Directories => false,
             Self::Refresh { .. }

@@ -50,7 +50,7 @@ def cut_off_coordinator(c):
     c.set_device("power", "fails")
     c.cut_link(coordinator)
     c.wait(lambda: f"the view of {coordinator}" in c.read("told"), "the isolated node does not name itself")
-    history = c.run(other, "pengine history")
+    history = c.run(other, "pengine history --transitions")
     causes = [line for line in history.splitlines() if f"{coordinator} is lost" in line]
     c.expect(causes and not any("standby" in line for line in causes), f"history says: {history}")
 

@@ -34,4 +34,5 @@ def steps(c):
     c.run("n1", "pengine resource cleanup lock --wait")
     coordinator = c.coordinator_first()[0]
     failure = "stop lock on n1 [failed]"
-    c.wait(lambda: failure in c.run(coordinator, "pengine history"), "the history lacks the failed stop")
+    command = "pengine history --transitions"
+    c.wait(lambda: failure in c.run(coordinator, command), "the history lacks the failed stop")

@@ -72,12 +72,12 @@ def records(c):
     c.run(node, "pengine resource param web monitor_password example-two --wait")
     c.run(node, "pengine resource stop site --wait")
     c.settle()
-    lines = c.run(node, "pengine history 2>/dev/null").splitlines()[-6:]
+    lines = c.run(node, "pengine history --transitions 2>/dev/null").splitlines()[-6:]
     expected = [("no action", "root", "rack"), ("restart web on", "ann", "script"), *[("restart web on", "root")] * 2]
     expected += [("root",), ("stop", "root", "site")]
     for line, words in zip(lines, expected, strict=True):
         c.expect(all(word in line for word in words), f"the history lacks {words}: {lines}")
-    for command in ["configure show", "configure show xml", "configure log", "history"]:
+    for command in ["configure show", "configure show xml", "configure log", "history", "history --transitions"]:
         c.expect("example-" not in c.run(node, f"pengine {command}"), f"{command} shows a password")
 
 

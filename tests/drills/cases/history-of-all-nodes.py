@@ -25,7 +25,7 @@ def steps(c):
     c.settle()
     c.run("n1", "pengine resource move web n1 --wait")
     c.settle()
-    histories = {c.run(node, "pengine history") for node in c.nodes}
+    histories = {c.run(node, "pengine history --transitions") for node in c.nodes}
     c.expect(len(histories) == 1, f"the histories differ: {histories}")
     history = histories.pop()
     c.expect("move web from n2 to n3" in history and "to n1" in history, f"a move is missing: {history}")

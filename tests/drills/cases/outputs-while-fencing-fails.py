@@ -50,5 +50,5 @@ def steps(c):
 
     c.run("n1", "pengine node confirm-off n3 --yes --wait")
     c.wait(lambda: c.where("web"), "web does not start")
-    lines = c.run(c.coordinator_first()[0], "pengine history").splitlines()
+    lines = c.run(c.coordinator_first()[0], "pengine history --transitions").splitlines()
     c.expect(any("confirm" in line and "web" in line for line in lines), f"the history is {lines}")

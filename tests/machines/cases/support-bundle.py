@@ -35,7 +35,7 @@ def stage_incident(site):
 
 def steps(site):
     stage_incident(site)
-    histories = {site.run(name, "pengine history") for name in ALL}
+    histories = {site.run(name, "pengine history --transitions") for name in ALL}
     site.expect(len(histories) == 1, f"the nodes tell different histories: {histories}")
 
     site.machines("off", "carol")

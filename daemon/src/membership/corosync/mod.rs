@@ -9,6 +9,7 @@ mod one_way_link;
 mod own_messages;
 mod own_name;
 mod quorum_sync;
+mod record_exchange;
 mod state;
 mod votes;
 
@@ -185,6 +186,14 @@ impl Corosync {
         match evidence_exchange::join(self.id, store) {
             Ok(send) => Ok(Box::new(send)),
             Err(source) => Err(CorosyncError::Refused { what: "exchange evidence", source }),
+        }
+    }
+
+    /// Keeps the record the same as that of the other nodes, and returns the function that sends them new lines.
+    pub(crate) fn exchange_record(&self, store: Arc<crate::disk::RecordStore>) -> Result<super::RecordSharing, CorosyncError> {
+        match record_exchange::join(self.id, store) {
+            Ok(send) => Ok(Box::new(send)),
+            Err(source) => Err(CorosyncError::Refused { what: "exchange the record", source }),
         }
     }
 

@@ -5,6 +5,7 @@
 
 mod ledger;
 mod notice;
+mod recorder;
 mod records;
 
 use std::collections::BTreeMap;
@@ -19,6 +20,7 @@ use pengine_control::{AgentRequest, Evidence, Lifetime, Reply, Request};
 use pengine_controller::alerts::IncidentRecipient;
 use pengine_controller::core::change::records::INCIDENTS;
 use pengine_controller::core::{Core, Survey};
+pub(crate) use recorder::{ChangeFinder, Recorder};
 pub(crate) use records::IncidentRecords;
 use tokio::time::{Instant, sleep};
 use tracing::warn;

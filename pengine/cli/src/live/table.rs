@@ -3,10 +3,10 @@
 use super::palette::{Palette, Tone};
 
 /// The text of a cell with its tone.
-pub(super) type Cell = (Tone, String);
+pub(crate) type Cell = (Tone, String);
 
 /// Formats a table with a header.
-pub(super) fn table<const N: usize>(palette: Palette, header: [&str; N], rows: &[[Cell; N]]) -> String {
+pub(crate) fn table<const N: usize>(palette: Palette, header: [&str; N], rows: &[[Cell; N]]) -> String {
     let width = |column: usize| {
         let cells = rows.iter().filter_map(|row| row.get(column)).map(|(_, text)| text.chars().count());
         cells.chain(header.get(column).map(|text| text.chars().count())).max().unwrap_or(0)
@@ -30,7 +30,7 @@ pub(super) fn table<const N: usize>(palette: Palette, header: [&str; N], rows: &
 }
 
 /// Makes a cell without colour.
-pub(super) fn plain(text: impl Into<String>) -> Cell {
+pub(crate) fn plain(text: impl Into<String>) -> Cell {
     (Tone::Plain, text.into())
 }
 

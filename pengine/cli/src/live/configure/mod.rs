@@ -78,8 +78,12 @@ enum ConfigureCommand {
     },
     /// Remove resources, constraints and other elements
     Delete(DeleteArgs),
-    /// List the last changes of the configuration, with their times and authors
-    Log,
+    /// List the changes of the configuration, with their times and authors
+    Log {
+        /// Also list the scores and other values that agents have written lately
+        #[arg(long)]
+        all: bool,
+    },
     /// Show a change of the configuration, or how a saved configuration differs from the cluster's
     Diff {
         /// The number of the change in 'log' [default: the last one that a user has made]
@@ -284,7 +288,9 @@ impl ConfigureArgs {
             ConfigureCommand::Edit(args) => return editor::edit(&document, &args.ids, &args.edit),
             ConfigureCommand::Save { file, force } => return save(&document, file, *force),
             ConfigureCommand::Delete(args) => return args.run(daemon, &document),
-            ConfigureCommand::Log | ConfigureCommand::Diff { .. } | ConfigureCommand::Undo(_) if self.xml_file.is_some() => {
+            ConfigureCommand::Log { .. } | ConfigureCommand::Diff { .. } | ConfigureCommand::Undo(_)
+                if self.xml_file.is_some() =>
+            {
                 return Err(CommandError::new(
                     exit_status::USAGE,
                     "only a running cluster keeps a log of configuration changes; leave out --xml-file",
@@ -297,7 +303,7 @@ impl ConfigureArgs {
                 ));
             }
             ConfigureCommand::Apply(args) => return args.run(daemon),
-            ConfigureCommand::Log => return log::log(daemon),
+            ConfigureCommand::Log { all } => return log::log(daemon, *all),
             ConfigureCommand::Diff { file: Some(file), .. } => return log::diff_with_file(daemon, file),
             ConfigureCommand::Diff { number, .. } => return log::diff(daemon, *number),
             ConfigureCommand::Undo(args) => return args.run(daemon),

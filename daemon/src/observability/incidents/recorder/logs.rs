@@ -1,0 +1,70 @@
+//! Reads the part of the action log that the record hasn't closed yet.
+
+use std::io;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
+use pengine::history::{ActionLog, LogEntry, LogEvent, PAUSE_S, Passage};
+use pengine_host::files;
+use pengine_host::pacemaker::ACTION_LOG_PREFIX;
+
+use super::review::has_passage;
+use crate::disk::action_logs_since;
+use crate::membership::InputSource;
+
+#[derive(Debug)]
+pub(super) struct LogReader {
+    node: String,
+    /// The action log is beside this directory.
+    inputs: PathBuf,
+    other_nodes: Option<Arc<dyn InputSource>>,
+    /// The time and the members for which the other nodes were asked, and their logs.
+    asked_for: Option<(i64, Vec<String>)>,
+    of_others: Vec<Vec<LogEntry>>,
+}
+
+impl LogReader {
+    pub(super) fn new(node: String, inputs: PathBuf, other_nodes: Option<Arc<dyn InputSource>>) -> Self {
+        Self { node, inputs, other_nodes, asked_for: None, of_others: Vec::new() }
+    }
+
+    /// The actions, fencings and changes of the membership that have ended since some time, or else all.
+    pub(super) fn read(&mut self, since: Option<i64>, now: i64, members: &[String]) -> io::Result<ActionLog> {
+        let mut own = Vec::new();
+        // The other nodes' clocks, which give some entries their times, may be ahead.
+        for file in action_logs_since(&self.inputs, since.map(|since| since - PAUSE_S))? {
+            own.extend(part_of(&file.text, since, now));
+        }
+        // A node that was away has missed something, such as the stops on the last node that shut down.
+        let was_away = own.iter().any(|entry| entry.node == self.node && has_passage(entry, Passage::Joined));
+        let wanted = since.filter(|_| was_away).map(|since| (since, members.to_vec()));
+        if wanted != self.asked_for {
+            self.of_others = if wanted.is_some() { self.ask_others(since, now)? } else { Vec::new() };
+            self.asked_for = wanted;
+        }
+        Ok(ActionLog::of([own].into_iter().chain(self.of_others.iter().cloned())))
+    }
+
+    fn ask_others(&self, since: Option<i64>, now: i64) -> io::Result<Vec<Vec<LogEntry>>> {
+        let mut logs = Vec::new();
+        for sent in self.other_nodes.iter().flat_map(|others| others.inputs(since, since)) {
+            let mut entries = Vec::new();
+            for file in sent.files.iter().rev().filter(|file| file.name.starts_with(ACTION_LOG_PREFIX)) {
+                let packed = BASE64_STANDARD.decode(&file.content).map_err(io::Error::other)?;
+                entries.extend(part_of(&files::text(&packed).map_err(io::Error::other)?, since, now));
+            }
+            logs.push(entries);
+        }
+        Ok(logs)
+    }
+}
+
+/// Transitions without actions come with each score of an agent. Entries in the far future come from a clock that was wrong.
+fn part_of(text: &str, since: Option<i64>, now: i64) -> impl Iterator<Item = LogEntry> {
+    let span = since.unwrap_or(i64::MIN)..=now + PAUSE_S;
+    ActionLog::parse(text).filter(move |entry| {
+        span.contains(&entry.end()) && !matches!(entry.event, LogEvent::Planned { .. } | LogEvent::Ended { .. })
+    })
+}
