@@ -261,9 +261,10 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
     expected
         .retain(|text| text.strip_suffix(" stopped").is_none_or(|name| !problems.contains(&format!("the state of {name} on"))));
     // Nor does it for a resource that has failed and is blocked, or for a remote node that can't be fenced, and what has run there.
-    let is_unfenced = |node: &String| names(&outcome["outcome"]["unfenced"]).contains(node) && story.before.contains_key(node);
+    let waits_for_fencing = |node: &String| names(&outcome["outcome"]["unfenced"]).contains(node);
+    let is_unfenced = |node: &String| waits_for_fencing(node) && story.before.contains_key(node);
     let may_be_active = |name: &str| {
-        matches!(&story.event, Event::Crash(crashed, _) if crashed == name && problems.contains("blocked"))
+        matches!(&story.event, Event::Crash(crashed, node) if crashed == name && (problems.contains("blocked") || waits_for_fencing(node)))
             || story
                 .event
                 .failed_nodes()
@@ -283,8 +284,11 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
 
 fn what_if(live: &Live, query: &str) -> String {
     let page = live.page(&format!("/what-if?{query}"));
-    let is_stopping_all =
-        page.contains("The cluster has no quorum") && live.cib().contains("name=\"no-quorum-policy\" value=\"stop\"");
+    // An instance on a remote node keeps running if the connection to that node is lost.
+    let cib = live.cib();
+    let is_stopping_all = page.contains("The cluster has no quorum")
+        && cib.contains("name=\"no-quorum-policy\" value=\"stop\"")
+        && !cib.contains("type=\"remote\"");
     assert!(
         !is_stopping_all || !page.contains("other instances keep running"),
         "What if has drawn a plan with quorum for {query}"

@@ -144,6 +144,8 @@ impl Start {
                 unrecovered.push((primitive.clone(), node.clone()));
             }
         }
+        let mut course = recorder.course.unwrap_or_default();
+        course.online.retain(|node, _| !self.mishaps.off.contains(node));
         (
             Course {
                 places,
@@ -152,7 +154,7 @@ impl Start {
                 is_unchanged: is_settled && stable.rounds == 0 && !self.environment.has_pending && has_same_quorum && !has_steps,
                 unfenced: stable.unfenced,
                 swapping: stable.swapping,
-                ..recorder.course.unwrap_or_default()
+                ..course
             },
             cib,
         )

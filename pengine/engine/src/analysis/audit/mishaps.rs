@@ -26,6 +26,8 @@ pub(super) struct Mishaps {
     /// The attributes that all online nodes get.
     pub attributes: Vec<(String, String)>,
     pub broken: Vec<Broken>,
+    /// The remote nodes that stay off. The cluster may take one for online as long as it can't fence it.
+    pub off: Vec<String>,
 }
 
 /// A primitive that is out of order on a node until the cluster recovers it.
@@ -91,6 +93,7 @@ impl Mishaps {
     /// A remote node stays off, so no node can connect to it. A guest comes back, because the cluster restarts its launcher.
     fn keep_off(&mut self, cluster: &Cluster, node: NodeId, connection: ResourceId) {
         if cluster.is_remote(node) {
+            self.off.push(cluster[node].name.clone());
             // Unless a failed start is fatal, the cluster may try a million times on each node.
             if !cluster.options.start_failure_is_fatal {
                 self.attributes.extend(final_fail_counts(cluster, &[connection]));

@@ -262,17 +262,16 @@ impl Audit {
     /// Tries a scenario with as few resources as possible.
     fn simulate(&self, scenario: &Scenario) -> Aftermath {
         let of_part = self.simulate_by_component(scenario);
-        debug_assert!(
-            self.faults.is_large || of_part.as_ref().is_none_or(|part| self.ends_alike(scenario, part)),
-            "{scenario:?}"
-        );
+        if let Some(part) = of_part.as_ref().filter(|_| cfg!(debug_assertions) && !self.faults.is_large) {
+            self.assert_same_end(scenario, part);
+        }
         of_part.or_else(|| self.simulate_on_excerpt(scenario)).unwrap_or_else(|| self.simulate_whole(scenario))
     }
 
-    /// Whether whole plans lead to the same end. An agent interrupts only its own component there, so the transitions may be fewer.
-    fn ends_alike(&self, scenario: &Scenario, by_component: &Aftermath) -> bool {
+    /// Whole plans must lead to the same end. An agent interrupts only its own component there, so the transitions may be fewer.
+    fn assert_same_end(&self, scenario: &Scenario, by_component: &Aftermath) {
         let whole = self.report_of(scenario, &uncounted(|| self.simulate_whole(scenario)));
-        ScenarioReport { rounds: whole.rounds, ..self.report_of(scenario, by_component) } == whole
+        debug_assert_eq!(ScenarioReport { rounds: whole.rounds, ..self.report_of(scenario, by_component) }, whole);
     }
 
     /// Tries the failure of a service only with the resources that depend on it. Returns nothing if these are too many.

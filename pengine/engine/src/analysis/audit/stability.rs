@@ -6,6 +6,7 @@ use rustc_hash::FxHashMap;
 
 use super::agents::Locks;
 use super::environment::Environment;
+use super::faults::{failing_starts, final_fail_counts, set_everywhere};
 use super::pending;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
@@ -63,13 +64,15 @@ pub(super) struct StableState {
     /// Services whose live migrations needed each other's nodes.
     pub swapping: BTreeSet<String>,
     pub locks: Locks,
+    /// The starts of connections that fail from now on, because their remote nodes were fenced.
+    pub refused_connections: BTreeSet<String>,
 }
 
 impl StableState {
     /// The state before any transition.
     pub fn new(end: End) -> Self {
-        let (stopped, started, demoted, migrated, connected, unfenced, swapping, locks) = Default::default();
-        Self { end, rounds: 0, stopped, started, demoted, migrated, connected, unfenced, swapping, locks }
+        let (stopped, started, demoted, migrated, connected, unfenced, swapping, locks, refused_connections) = Default::default();
+        Self { end, rounds: 0, stopped, started, demoted, migrated, connected, unfenced, swapping, locks, refused_connections }
     }
 
     /// Whether the cluster has done what repairs a failed service on its node.
@@ -96,6 +99,18 @@ impl StableState {
                 _ => continue,
             };
         }
+    }
+
+    /// A remote node that is fenced doesn't return, like any other. Returns the attributes that keep the cluster from trying forever.
+    fn keep_fenced_remotes_off(&mut self, cluster: &Cluster, actions: &[ExecutableAction]) -> Vec<(String, String)> {
+        let targets = actions.iter().filter_map(ExecutableAction::fence_target);
+        let remotes = targets.filter(|&node| cluster.is_remote(node) && !self.unfenced.contains(&cluster[node].name));
+        let connections: Vec<ResourceId> = remotes.filter_map(|node| cluster[node].connection).collect();
+        if connections.is_empty() {
+            return Vec::new();
+        }
+        self.refused_connections.extend(failing_starts(cluster, &connections));
+        final_fail_counts(cluster, &connections).filter(|_| !cluster.options.start_failure_is_fatal).collect()
     }
 
     /// The result if the scenario itself could not be applied.
@@ -168,7 +183,9 @@ impl Conditions<'_> {
         holds_back: impl Fn(&ExecutableAction) -> bool,
         stable: &mut StableState,
     ) -> Result<Option<(Vec<Event>, AttributeUpdates)>, SimulateError> {
-        let (failures, real_now, agents) = (self.failures, self.real_now, &self.environment.agents);
+        let (real_now, agents) = (self.real_now, &self.environment.agents);
+        let fail_counts = stable.keep_fenced_remotes_off(cluster, transition.actions());
+        let failures = &Vec::from_iter(self.failures.iter().chain(&stable.refused_connections).cloned());
         stable.swapping.extend(swapping.into_iter().map(|leaf| service_of(cluster, leaf).to_owned()));
         let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
         let is_left_out = |action: &ExecutableAction| {
@@ -186,6 +203,7 @@ impl Conditions<'_> {
         let updates = agents.updates(cluster, &events);
         let set = AttributeUpdates { are_any: !updates.is_empty(), are_shared: updates.are_shared() };
         updates.write(cib, cluster);
+        set_everywhere(cib, cluster, &fail_counts)?;
         record_unfencing(cib, cluster, &unfencing, &events);
         Ok(Some((events, set)))
     }

@@ -165,7 +165,8 @@ impl FleetPlanner {
         doubtful.sort_by_cached_key(|key| definitions.first_position(key));
         let (everywhere, nodes) = (Cast::default(), Vec::from_iter(hosts.cluster.nodes.ids()));
         let components = Vec::from_iter(doubtful.into_iter().map(|key| (key, &everywhere)));
-        let doubtful = Excerpt::of(&self.index, cib, settings, &components, &nodes).into_cib();
+        let mut doubtful = Excerpt::of(&self.index, cib, settings, &components, &nodes).into_cib();
+        copy_fencing_levels(cib, &mut doubtful);
         let mut triage = Triage { doubtful, named_are_settled, healthy, hosts: Arc::clone(hosts) };
         triage.list_occupants();
         triage.lower_capacities();
@@ -185,6 +186,14 @@ impl FleetPlanner {
         let is_in_all = counts.len() >= *domains.entry(attribute).or_insert_with(count_all);
         let least = counts.values().copied().min().filter(|_| is_in_all).unwrap_or(0);
         counts.values().all(|&count| count <= least + 1)
+    }
+}
+
+/// The scheduler doesn't read the levels, so an excerpt lacks them. A verdict needs them to tell which nodes can be fenced.
+fn copy_fencing_levels(cib: &Cib, excerpt: &mut Cib) {
+    let configuration = excerpt.root().child("configuration").map(ElementRef::element_id);
+    if let Some((configuration, levels)) = configuration.zip(cib.section("fencing-topology")) {
+        excerpt.tree_mut().add_copy(Some(configuration), levels);
     }
 }
 
