@@ -21,7 +21,7 @@ pub fn create(run: &mut SchedulerState<'_>, id: ResourceId) {
     }
 }
 
-fn role_of(op: &Op) -> Option<Role> {
+pub fn role_of(op: &Op) -> Option<Role> {
     op.role.as_deref().and_then(Role::parse)
 }
 

@@ -203,6 +203,12 @@ pub(super) fn failing_starts(cluster: &Cluster, leaves: &[ResourceId]) -> Vec<St
     online_nodes(cluster).flat_map(|node| names.iter().map(move |name| format!("{name}_start_0@{node}=1"))).collect()
 }
 
+/// The results of stopping a resource wherever it is active.
+pub(super) fn successful_stops(cluster: &Cluster, leaf: ResourceId) -> Vec<String> {
+    let stop = |&node: &NodeId| format!("{}_stop_0@{}=0", history_name(cluster, leaf), cluster[node].name);
+    cluster[leaf].active_on.iter().map(stop).collect()
+}
+
 /// The names that starts of these resources are recorded with. The instances of an anonymous clone share one.
 fn start_names<'c>(cluster: &'c Cluster, leaves: &[ResourceId]) -> BTreeSet<&'c str> {
     let name = |&leaf: &ResourceId| {

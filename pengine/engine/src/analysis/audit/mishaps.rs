@@ -1,7 +1,7 @@
 //! Turns the failures that people ask about into what the cluster would see of them.
 
 use super::course::Events;
-use super::faults::{failed_monitor, failing_starts, final_fail_counts, history_name};
+use super::faults::{failed_monitor, failing_starts, final_fail_counts, successful_stops};
 use super::monitors::is_noticed;
 use super::services::{leaves, service_of};
 use crate::analysis::simulate::{Injections, SimulateError};
@@ -57,7 +57,7 @@ impl Mishaps {
         }
         for (node, connection) in events.injections.node_down.iter().filter_map(connection) {
             if cluster.is_remote(node) {
-                mishaps.close_connection(cluster, connection);
+                mishaps.injections.operations.extend(successful_stops(cluster, connection));
             } else {
                 mishaps.break_connection(cluster, connection);
             }
@@ -81,12 +81,6 @@ impl Mishaps {
     fn break_connection(&mut self, cluster: &Cluster, connection: ResourceId) {
         for &host in &cluster[connection].active_on {
             self.injections.operations.push(failed_monitor(cluster, connection, &cluster[host].name));
-        }
-    }
-
-    fn close_connection(&mut self, cluster: &Cluster, connection: ResourceId) {
-        for &host in &cluster[connection].active_on {
-            self.injections.operations.push(format!("{}_stop_0@{}=0", history_name(cluster, connection), cluster[host].name));
         }
     }
 

@@ -10,6 +10,7 @@ pub(crate) mod course;
 mod environment;
 mod failed_stops;
 mod faults;
+mod fenced_remotes;
 mod healthy_values;
 pub(crate) mod loops;
 pub(crate) mod mishaps;

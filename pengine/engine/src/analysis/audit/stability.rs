@@ -6,7 +6,8 @@ use rustc_hash::FxHashMap;
 
 use super::agents::Locks;
 use super::environment::Environment;
-use super::faults::{failing_starts, final_fail_counts, set_everywhere};
+use super::faults::failing_starts;
+use super::fenced_remotes;
 use super::pending;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
@@ -101,18 +102,6 @@ impl StableState {
         }
     }
 
-    /// A remote node that is fenced doesn't return, like any other. Returns the attributes that keep the cluster from trying forever.
-    fn keep_fenced_remotes_off(&mut self, cluster: &Cluster, actions: &[ExecutableAction]) -> Vec<(String, String)> {
-        let targets = actions.iter().filter_map(ExecutableAction::fence_target);
-        let remotes = targets.filter(|&node| cluster.is_remote(node) && !self.unfenced.contains(&cluster[node].name));
-        let connections: Vec<ResourceId> = remotes.filter_map(|node| cluster[node].connection).collect();
-        if connections.is_empty() {
-            return Vec::new();
-        }
-        self.refused_connections.extend(failing_starts(cluster, &connections));
-        final_fail_counts(cluster, &connections).filter(|_| !cluster.options.start_failure_is_fatal).collect()
-    }
-
     /// The result if the scenario itself could not be applied.
     pub fn broken(error: &SimulateError) -> Self {
         Self::new(End::Broken { problem: error.to_string() })
@@ -184,7 +173,10 @@ impl Conditions<'_> {
         stable: &mut StableState,
     ) -> Result<Option<(Vec<Event>, AttributeUpdates)>, SimulateError> {
         let (real_now, agents) = (self.real_now, &self.environment.agents);
-        let fail_counts = stable.keep_fenced_remotes_off(cluster, transition.actions());
+        let connections = fenced_remotes::connections(cluster, transition.actions(), &stable.unfenced);
+        if !connections.is_empty() {
+            stable.refused_connections.extend(failing_starts(cluster, &connections));
+        }
         let failures = &Vec::from_iter(self.failures.iter().chain(&stable.refused_connections).cloned());
         stable.swapping.extend(swapping.into_iter().map(|leaf| service_of(cluster, leaf).to_owned()));
         let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
@@ -203,7 +195,7 @@ impl Conditions<'_> {
         let updates = agents.updates(cluster, &events);
         let set = AttributeUpdates { are_any: !updates.is_empty(), are_shared: updates.are_shared() };
         updates.write(cib, cluster);
-        set_everywhere(cib, cluster, &fail_counts)?;
+        fenced_remotes::disconnect(cib, cluster, &connections, &events, real_now)?;
         record_unfencing(cib, cluster, &unfencing, &events);
         Ok(Some((events, set)))
     }

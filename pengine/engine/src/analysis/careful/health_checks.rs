@@ -5,7 +5,7 @@
 use super::{Plan, StepWork};
 use crate::cib::HealthCheck;
 use crate::model::{Op, Resource, ResourceId, Role, SchedulerState, Task, op_element};
-use crate::plan::recurring::{is_for_role, recurs};
+use crate::plan::recurring::{is_for_role, recurs, role_of};
 use crate::schedule::Schedule;
 
 impl Schedule<'_> {
@@ -31,7 +31,7 @@ fn monitors_for<'r>(run: &'r SchedulerState<'_>, resource: ResourceId, action: &
     let Resource { ops, fencing_device, is_connection, .. } = &run[resource];
     let started = if run.cluster.is_promotable(resource) { Role::Unpromoted } else { Role::Started };
     let is_meant = |op: &&Op| match action {
-        "monitor" => op.interval_ms == interval_ms && !is_for_role(op, Role::Stopped),
+        "monitor" => op.interval_ms == interval_ms && role_of(op) != Some(Role::Stopped),
         "start" | "migrate_from" => is_for_role(op, started),
         "promote" => is_for_role(op, Role::Promoted),
         _ => false,
