@@ -33,8 +33,6 @@ def downtime(c, node):
 def steps(c):
     c.start(web="n2")
     c.crash_daemon("n2")
-    c.start_daemon("n2")
-    c.wait_online(*c.nodes)
     c.settle()
     coordinator = c.coordinator_first()[0]
     c.expect(not says(c, coordinator, "", "Incident") and not downtime(c, coordinator), "the restart is an incident")
