@@ -35,6 +35,7 @@ fn digest(lines: &[&str]) -> String {
 pub(crate) struct Outbox(BTreeSet<String>);
 
 impl Outbox {
+    #[cfg(feature = "corosync")]
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

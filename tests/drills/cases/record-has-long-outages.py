@@ -1,7 +1,7 @@
 """The record has the outages during which no coordinator could write it, and no others.
 
-Situation: the daemon of web's node is restarted. Then that node and another one lose power, and one of them returns.
-Finally both nodes shut down, and start again.
+Situation: the daemon of web's node is restarted. Then another node shuts down, and web's node loses power.
+The other node returns. Finally both nodes shut down, and start again.
 Right result: the restart is no incident. The loss of quorum is one, and both forms of the history have the length of
 its outage. The shutdown counts as downtime, too.
 Rules: NODE-100 (the record).
@@ -37,7 +37,8 @@ def steps(c):
     coordinator = c.coordinator_first()[0]
     c.expect(not says(c, coordinator, "", "Incident") and not downtime(c, coordinator), "the restart is an incident")
 
-    c.may_fence("n2", "n3")
+    c.stop_daemon("n3")
+    c.may_fence("n2")
     c.power_off("n2", "n3")
     c.wait(lambda: says(c, "n1", "", "n1 had no quorum"), "the loss of quorum is not recorded")
     c.watch(5)

@@ -14,6 +14,9 @@ use super::review::has_passage;
 use crate::disk::action_logs_since;
 use crate::membership::InputSource;
 
+/// How long the probes of a node may come after its join. They wait for the other nodes when a whole cluster starts.
+const PROBING_S: i64 = 30;
+
 #[derive(Debug)]
 pub(super) struct LogReader {
     node: String,
@@ -44,7 +47,14 @@ impl LogReader {
             self.of_others = if wanted.is_some() { self.ask_others(since, now)? } else { Vec::new() };
             self.asked_for = wanted;
         }
-        Ok(ActionLog::of([own].into_iter().chain(self.of_others.iter().cloned())))
+        let merged = ActionLog::of([own].into_iter().chain(self.of_others.iter().cloned()).map(preferring_failures));
+        let mut entries = Vec::new();
+        for (at, entry) in merged.entries().iter().enumerate() {
+            if !is_restart_of_daemon(entry, &merged.entries()[at + 1..]) {
+                entries.push(entry.clone());
+            }
+        }
+        Ok(ActionLog::of([entries]))
     }
 
     fn ask_others(&self, since: Option<i64>, now: i64) -> io::Result<Vec<Vec<LogEntry>>> {
@@ -59,6 +69,32 @@ impl LogReader {
         }
         Ok(logs)
     }
+}
+
+/// The merging of logs takes two results of a recurring monitor in one second for copies. A service that dies right after its start
+/// has such a pair, and then its failure has to stay.
+fn preferring_failures(mut entries: Vec<LogEntry>) -> Vec<LogEntry> {
+    let failures: Vec<LogEntry> = entries.iter().filter(|entry| entry.failure().is_some()).cloned().collect();
+    let is_pair = |one: &LogEntry, other: &LogEntry| {
+        let calls = one.operation().zip(other.operation());
+        (one.time, &one.node) == (other.time, &other.node)
+            && calls.is_some_and(|(one, other)| one.interval_ms.is_some() && one.resource == other.resource)
+    };
+    entries.retain(|entry| entry.failure().is_some() || !failures.iter().any(|failure| is_pair(entry, failure)));
+    entries
+}
+
+/// Whether a node was lost only until its next daemon continued the work. The cluster probes every other node that returns.
+fn is_restart_of_daemon(entry: &LogEntry, later: &[LogEntry]) -> bool {
+    if !has_passage(entry, Passage::Lost) {
+        return false;
+    }
+    let mut of_node = later.iter().filter(|later| later.node == entry.node);
+    let Some(next) = of_node.find(|later| later.operation().is_none()) else { return false };
+    let is_probe =
+        |later: &LogEntry| later.operation().is_some_and(|call| call.operation == "monitor" && call.interval_ms.is_none());
+    let mut soon_after = of_node.take_while(|later| later.time - next.time <= PROBING_S && !has_passage(later, Passage::Lost));
+    has_passage(next, Passage::Joined) && !soon_after.any(is_probe)
 }
 
 /// Transitions without actions come with each score of an agent. Entries in the far future come from a clock that was wrong.
