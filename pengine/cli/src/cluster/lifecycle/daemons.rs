@@ -89,9 +89,9 @@ impl Daemons<'_> {
     pub(super) fn start_device(self) -> Result<(), CommandError> {
         act(self.is_dry_run, format_args!("start {QUORUM_DEVICE_UNIT} on {}", names(self.hosts)), || {
             // After some failures in a row, systemd refuses a start until they are reset.
-            self.on_each(&format!(
-                "systemctl reset-failed {QUORUM_DEVICE_UNIT} 2>/dev/null; systemctl start {QUORUM_DEVICE_UNIT}"
-            ))
+            let start = format!("systemctl reset-failed {QUORUM_DEVICE_UNIT} 2>/dev/null; systemctl start {QUORUM_DEVICE_UNIT}");
+            // The start can fail for a while after a node has joined, so it is repeated.
+            PATIENCE.wait(|| Ok(self.on_each(&start).map_err(|error| error.message)))
         })
     }
 
