@@ -196,7 +196,7 @@ fn passage(change: Passage) -> LogEvent {
     LogEvent::Membership { change, coordinator: "n2".to_owned() }
 }
 
-/// NODE-100
+/// NODE-100: the record outlasts both the scores of agents and the nodes that have written it.
 #[test]
 fn after_a_year_with_a_replaced_node_each_node_has_all_incidents_and_changes() {
     let mut cluster = Cluster::start();
