@@ -11,8 +11,9 @@ use tracing::warn;
 use super::folder;
 use super::store::{PREFIX, document};
 
-/// The prefix of the second name that keeps a generation after the store has removed it.
-const KEPT: &str = "kept-";
+/// The prefix of the second name that keeps a generation after the store has removed it. The newest generation still comes last in a
+/// listing of the directory.
+const KEPT: &str = "earlier-";
 
 /// The configurations in a store's folder that have taken effect up to a version, the oldest first.
 pub(crate) fn saved_configurations(store: &Path, newest: Version) -> Vec<SavedConfiguration> {
