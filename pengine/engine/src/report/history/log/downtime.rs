@@ -118,10 +118,10 @@ fn effect_of(replay: Replay, service: &str, present: &BTreeSet<String>) -> Optio
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
+    use super::super::LogEvent;
     use super::*;
     use crate::analysis::audit::Audit;
     use crate::crm_language::parse;
-    use crate::history::LogEvent;
 
     /// The losses of a service that ran on a at time 10, and runs on b now. A step has a time, a transition, an operation, a node and a
     /// duration.
