@@ -179,7 +179,9 @@ impl<'a> Database<'a> {
             self.ask(target, Step::GoOnAlone { node: node.to_owned() })
         })?;
         if !site.status.have_quorum {
-            print_line("The cluster has no quorum, so nothing is promoted yet. See \"The last node\" in the manual")?;
+            print_line(
+                "The cluster has no quorum, so nothing is promoted yet. See \"Continuing on the last node\" in the manual",
+            )?;
         }
         Ok(())
     }

@@ -384,7 +384,7 @@ mod tests {
                     excerpts += 1;
                 }
                 if let Some(aftermath) = audit.simulate_by_component(&scenario) {
-                    assert!(audit.ends_alike(&scenario, &aftermath), "{file:?}: {scenario:?}");
+                    audit.assert_same_end(&scenario, &aftermath);
                     by_component += 1;
                 }
                 let Aftermath { stable: known, after: known_after, .. } = audit.simulate_whole(&scenario);
