@@ -114,10 +114,15 @@ class Site:
         self.machines("up", name)
 
     @contextmanager
-    def power_switch(self) -> Iterator[None]:
-        """Carry out the requests of fence_power meanwhile."""
+    def power_switch(self, firmware_seconds: float = 0) -> Iterator[None]:
+        """Carry out the requests of fence_power meanwhile. A rebooted machine stays off for `firmware_seconds`."""
         requests, has_ended = self.shared / "power", threading.Event()
         requests.mkdir(exist_ok=True)
+
+        def power_on(name: str) -> None:
+            time.sleep(firmware_seconds)
+            # The machine may be fenced again before its boot is complete.
+            self.machines("up", name, check=False)
 
         def serve() -> None:
             while not has_ended.wait(0.05):
@@ -126,8 +131,7 @@ class Site:
                     self.machines("kill", name)
                     request.unlink()
                     if action == "reboot":
-                        # The machine may be fenced again before its boot is complete.
-                        pool.submit(self.machines, "up", name, check=False)
+                        pool.submit(power_on, name)
 
         with ThreadPoolExecutor(16) as pool:
             server = pool.submit(serve)

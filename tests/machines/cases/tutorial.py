@@ -14,7 +14,6 @@ def lose_node(site, cut):
     site.wait_for(survivor, PAGE)
     await_service(site, survivor)
     before = server(site, [survivor])
-    site.machines("up", lost)
     site.wait_for(survivor, "pengine crm_mon -1 | grep 'Online: . alice bob'")
     await_service(site, survivor)
     expect_votes(site, BOTH, 3, 2)
@@ -26,7 +25,8 @@ def steps(site):
     install_device(site, *BOTH)
     count = sum(len(commands(section)) for section in SECTIONS)
     site.expect(count <= 10, f"the tutorial takes {count} commands")
-    with site.power_switch():
+    # A node that has rejoined before corosync delivers the result of its fencing leaves again. Hardware is slower.
+    with site.power_switch(firmware_seconds=10):
         follow(site, *SECTIONS)
         await_service(site)
         expect_votes(site, BOTH, 3, 2)
