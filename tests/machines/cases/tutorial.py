@@ -20,6 +20,15 @@ def lose_node(site, cut):
     site.expect(server(site, BOTH) == before, "the node that returns disturbs the service")
 
 
+def hang_server(site):
+    """The unit stays active, so only the health check can tell."""
+    node, processes = server(site, BOTH)
+    site.run(node, "pkill --signal STOP nginx")
+    site.wait_for(node, f"pidof nginx | grep --invert-match --fixed-strings '{processes.strip()}'")
+    await_service(site)
+    site.wait_for(node, "pengine explain server -L | tr -s ' \\n' ' ' | grep 'got no answer'")
+
+
 def steps(site):
     boot(site, *BOTH)
     install_device(site, *BOTH)
@@ -37,3 +46,4 @@ def steps(site):
         await_service(site)
         lose_node(site, lambda name: site.machines("kill", name))
         lose_node(site, lambda name: site.machines("link", name, "down"))
+        hang_server(site)
