@@ -90,8 +90,7 @@ impl Daemons<'_> {
         act(self.is_dry_run, format_args!("start {QUORUM_DEVICE_UNIT} on {}", names(self.hosts)), || {
             // After some failures in a row, systemd refuses a start until they are reset.
             let start = format!("systemctl reset-failed {QUORUM_DEVICE_UNIT} 2>/dev/null; systemctl start {QUORUM_DEVICE_UNIT}");
-            // The start can fail for a while after a node has joined, so it is repeated.
-            PATIENCE.wait(|| Ok(self.on_each(&start).map_err(|error| error.message)))
+            self.on_each(&start)
         })
     }
 

@@ -18,7 +18,8 @@ use super::super::postgresql::databases;
 use super::super::print_line;
 use super::super::setup::Setup;
 use super::super::steps::{act, refuse_if_any};
-use super::daemons::PATIENCE;
+use super::super::units::QUORUM_DEVICE_UNIT;
+use super::daemons::{Daemons, PATIENCE};
 use super::host::{HERE, Host, inspect, is_host_key_refused, names};
 use super::running::RunningCluster;
 use crate::question::require_typed_yes;
@@ -45,7 +46,7 @@ pub(super) fn go_on_alone(cluster: &RunningCluster, is_confirmed: bool) -> Resul
     if !is_confirmed && !cluster.is_dry_run {
         confirm(&others)?;
     }
-    act(cluster.is_dry_run, format_args!("give the cluster quorum without {others}"), || gain_quorum(cluster))?;
+    act(cluster.is_dry_run, format_args!("give the cluster quorum without {others}"), gain_quorum)?;
     act(cluster.is_dry_run, format_args!("fence {others}, or rely on your confirmation where fencing fails"), || {
         let began = Instant::now();
         PATIENCE.wait(|| settle(cluster, &absent, began.elapsed() > TIME_FOR_FENCING))
@@ -112,7 +113,7 @@ fn confirm(others: &str) -> Result<(), CommandError> {
 }
 
 /// Tries the mildest change first.
-fn gain_quorum(cluster: &RunningCluster) -> Result<(), CommandError> {
+fn gain_quorum() -> Result<(), CommandError> {
     if is_quorate(&Setup::of(HERE)?) {
         return Ok(());
     }
@@ -121,24 +122,15 @@ fn gain_quorum(cluster: &RunningCluster) -> Result<(), CommandError> {
     if is_quorate(&setup) {
         return Ok(());
     }
-    let unknown = || incomplete("corosync doesn't tell its votes");
-    let (present, own) = setup.number("votes-total").zip(setup.number("votes-own")).ok_or_else(unknown)?;
+    // Corosync always expects the votes of a device that it knows, even of one that is down. A reload brings the device back.
+    if !setup.text("quorum-device").is_empty() {
+        HERE.text(&format!("systemctl stop {QUORUM_DEVICE_UNIT} && corosync-cmapctl -D quorum.device."))?;
+    }
+    let present = Setup::of(HERE)?.number("votes-total").ok_or_else(|| incomplete("corosync doesn't tell its votes"))?;
     if is_quorate(&recount(&format!("corosync-quorumtool -e {present}"))?) {
         return Ok(());
     }
-    // Corosync always expects the votes of a device, even of one that is down. The remaining nodes have to outweigh them.
-    if let Some(device) = cluster.configuration.counting().and_then(|counting| counting.device) {
-        let votes = own + (u64::from(device.votes) + 1).saturating_sub(present);
-        if is_quorate(&recount(&format!("corosync-quorumtool -v {votes}"))?) {
-            return Ok(());
-        }
-    }
-    // A reload takes the changed votes back.
-    cluster.own.folder().reload()?;
-    Err(incomplete(
-        "corosync still gives no quorum. With both a quorum device and wait_for_all, it insists on the device's vote. Start the device's \
-         server, or remove wait_for_all from corosync.conf here and restart corosync",
-    ))
+    Err(incomplete("corosync still gives no quorum. 'journalctl --unit corosync' may say why"))
 }
 
 /// Runs a command that changes the votes. Returns the state when there is quorum, or when corosync has had time to count.
@@ -200,17 +192,14 @@ pub(super) fn return_to_normal(cluster: &RunningCluster) -> Result<(), CommandEr
 
     // Two nodes that start together, and can't reach this one, would have a majority of their own.
     for host in cluster.hosts.iter().filter(|host| !host.is_online(&cluster.status)) {
-        cluster.daemons(slice::from_ref(host)).start_now(&cluster.steering)?;
-    }
-    if setups.iter().any(|(host, setup)| cluster.has_raised_votes(host, setup)) && cluster.configuration.has_device() {
-        let daemons = cluster.daemons(&cluster.hosts);
-        daemons.start_device()?;
-        daemons.await_device().map_err(|error| {
-            let next = "Without that vote, corosync would lose quorum while it counts again. If the device's server is lost for good, run \
-                        'pengine cluster stop' and 'pengine cluster start' instead";
-            CommandError::new(error.status, format_args!("{}\n{next}", error.message))
-        })?;
+        Daemons { has_device: false, ..cluster.daemons(slice::from_ref(host)) }.start_now(&cluster.steering)?;
     }
     cluster.reload()?;
+    // Only after the reload do all nodes know the device again.
+    if cluster.configuration.has_device() {
+        let daemons = cluster.daemons(&cluster.hosts);
+        daemons.start_device()?;
+        daemons.await_device()?;
+    }
     cluster.conclude("All nodes are online, and quorum needs the usual votes again")
 }

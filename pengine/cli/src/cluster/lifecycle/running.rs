@@ -77,14 +77,10 @@ impl RunningCluster {
     /// Checks that these hosts can all take a change of corosync.conf, and reload it without losing quorum.
     pub(super) fn survey<'a>(&self, hosts: &'a [Host], change: impl Fn(&mut Section)) -> Result<Survey<'a>, CommandError> {
         let (setups, mut obstacles) = (inspect(hosts)?, Vec::new());
-        for (host, setup) in &setups {
+        for (host, _) in &setups {
             let name = &host.name;
             if !host.is_online(&self.status) {
                 obstacles.push(format!("{name} is not online. Start the cluster there first"));
-            } else if self.has_raised_votes(host, setup) {
-                obstacles.push(format!(
-                    "{name} has other votes than corosync.conf gives it. Run 'pengine cluster return-to-normal' first"
-                ));
             }
             obstacles.extend(self.difference(host, &change)?);
         }
@@ -101,12 +97,6 @@ impl RunningCluster {
                 host.name
             )
         }))
-    }
-
-    /// A reload takes such votes back a moment before it lowers the votes that quorum needs.
-    pub(super) fn has_raised_votes(&self, host: &Host, setup: &Setup) -> bool {
-        let listed = self.configuration.votes_of(&host.node.name).map(u64::from);
-        setup.number("votes-own").is_some_and(|votes| Some(votes) != listed)
     }
 
     pub(super) fn install(&self, files: &Files, hosts: &[Host]) -> Result<(), CommandError> {
