@@ -222,6 +222,13 @@ fn a_remote_node_can_fail() {
 }
 
 #[test]
+fn a_remote_node_that_is_fenced_for_a_resource_stays_off() {
+    let web = WEB.replace("op monitor", "op monitor on-fail=fence");
+    let far = format!("{web}\nprimitive far ocf:pacemaker:remote op monitor interval=30s\nlocation l web 100: far");
+    Told::about_three("audit --all", &far).has(0, &["web fails on far: web (far -> "]);
+}
+
+#[test]
 fn a_site_without_state_has_its_tickets() {
     Told::about_three("audit", &format!("{WEB}\nrsc_ticket needs west: web")).has(
         0,

@@ -8,11 +8,12 @@ use crate::cib::Cib;
 use crate::model::{Cluster, ResourceId};
 use crate::transition::ExecutableAction;
 
-/// The connections of the remote nodes that some actions fence.
+/// The connections of the remote nodes that some actions fence. A broken connection is left out: the fencing is the usual way to
+/// recover it, so each remote node would be a single point of failure of its own connection.
 pub(super) fn connections(cluster: &Cluster, actions: &[ExecutableAction], unfenced: &BTreeSet<String>) -> Vec<ResourceId> {
     let targets = actions.iter().filter_map(ExecutableAction::fence_target);
     let remotes = targets.filter(|&node| cluster.is_remote(node) && !unfenced.contains(&cluster[node].name));
-    remotes.filter_map(|node| cluster[node].connection).collect()
+    remotes.filter_map(|node| cluster[node].connection).filter(|&connection| cluster.healthy_node(connection).is_some()).collect()
 }
 
 /// Ends those of the connections whose nodes the events have fenced. The scheduler would take such a node for online again.

@@ -137,7 +137,7 @@ impl ScenarioReport {
         // The connection to a remote node has the name of the node, and is no use without it.
         let is_lost_node =
             matches!(&self.scenario, Scenario::NodeFailure { node } if node == service) && before.is_connection(service);
-        if is_lost_node {
+        if is_lost_node || stable.remotes_off.contains_key(service) {
             return false;
         }
         let (before_primaries, mut after_primaries) = (before.primaries(service), after.primaries(service));

@@ -1,6 +1,6 @@
 //! Carries out transitions until nothing is left to do, or until they repeat.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::FxHashMap;
 
@@ -65,15 +65,15 @@ pub(super) struct StableState {
     /// Services whose live migrations needed each other's nodes.
     pub swapping: BTreeSet<String>,
     pub locks: Locks,
-    /// The starts of connections that fail from now on, because their remote nodes were fenced.
-    pub refused_connections: BTreeSet<String>,
+    /// The remote nodes that were fenced and stay off, each with the starts of its connection, which fail from now on.
+    pub remotes_off: BTreeMap<String, Vec<String>>,
 }
 
 impl StableState {
     /// The state before any transition.
     pub fn new(end: End) -> Self {
-        let (stopped, started, demoted, migrated, connected, unfenced, swapping, locks, refused_connections) = Default::default();
-        Self { end, rounds: 0, stopped, started, demoted, migrated, connected, unfenced, swapping, locks, refused_connections }
+        let (stopped, started, demoted, migrated, connected, unfenced, swapping, locks, remotes_off) = Default::default();
+        Self { end, rounds: 0, stopped, started, demoted, migrated, connected, unfenced, swapping, locks, remotes_off }
     }
 
     /// Whether the cluster has done what repairs a failed service on its node.
@@ -174,10 +174,10 @@ impl Conditions<'_> {
     ) -> Result<Option<(Vec<Event>, AttributeUpdates)>, SimulateError> {
         let (real_now, agents) = (self.real_now, &self.environment.agents);
         let connections = fenced_remotes::connections(cluster, transition.actions(), &stable.unfenced);
-        if !connections.is_empty() {
-            stable.refused_connections.extend(failing_starts(cluster, &connections));
+        for &connection in &connections {
+            stable.remotes_off.insert(cluster[connection].xml_id.clone(), failing_starts(cluster, &[connection]));
         }
-        let failures = &Vec::from_iter(self.failures.iter().chain(&stable.refused_connections).cloned());
+        let failures = &Vec::from_iter(self.failures.iter().chain(stable.remotes_off.values().flatten()).cloned());
         stable.swapping.extend(swapping.into_iter().map(|leaf| service_of(cluster, leaf).to_owned()));
         let options = ExecutionOptions { failures, real_now, forgets: true, ..ExecutionOptions::default() };
         let is_left_out = |action: &ExecutableAction| {
