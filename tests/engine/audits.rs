@@ -43,15 +43,20 @@ fn audit(fixture: &Fixture, depth: usize) -> AuditReport {
 }
 
 /// In each scenario, each service survives, is lost, or has no primary. Only a fence device that the last node doesn't need is none of
-/// these, and the connection to a failed node. Each single point of failure has a cause.
+/// these, and the connection to a node that fails, or is fenced for its resource. Each single point of failure has a cause.
 fn audit_lists_every_service(fixture: &Fixture) -> Result<(), Failed> {
     let Verdict { report, weak_points, .. } = verdict(fixture, 1);
     assert!(weak_points.iter().take(10).all(|point| !point.causes.is_empty()), "{weak_points:?}");
     for at in &report.scenarios {
         let mut listed: Vec<&String> = at.survives.iter().chain(&at.lost).chain(&at.demoted).collect();
         listed.sort();
-        let needless =
-            |service: &&String| !listed.contains(service) && at.scenario != Scenario::NodeFailure { node: (*service).clone() };
+        let may_be_off = match &at.scenario {
+            Scenario::NodeFailure { node } | Scenario::ResourceFailure { node, .. } | Scenario::StopFailure { node, .. } => {
+                Some(node)
+            }
+            _ => None,
+        };
+        let needless = |service: &&String| !listed.contains(service) && may_be_off != Some(*service);
         let is_device = |service: &String| service.contains("fence") || service.contains("power");
         assert!(report.services.iter().filter(needless).all(is_device), "{at:?}");
         assert!(listed.iter().all(|service| report.services.contains(service)), "{at:?}");
