@@ -19,7 +19,7 @@ def steps(site):
     site.wait_for("alice", "crm status | grep 'Online: . alice bob'")
     # crmsh writes two_node after its own reload.
     site.run("alice", "pengine cluster doctor | grep 'has not applied two_node'")
-    site.run("alice", "corosync-cfgtool -R; sleep 1; ! pengine cluster doctor | grep two_node")
+    site.run("alice", "pengine cluster propagate --reload; sleep 1; ! pengine cluster doctor | grep two_node")
     site.run("alice", "crm configure primitive web Dummy; crm configure location home web 100: bob")
     runs_on(site, "bob")
     site.run("bob", f"{CRM} stop; ! pidof pengined")

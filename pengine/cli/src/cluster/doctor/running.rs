@@ -8,15 +8,15 @@ pub(super) fn problems(setup: &Setup, own: &Setup) -> Vec<String> {
     if members != own_members && !members.is_empty() && !own_members.is_empty() {
         problems.push(format!(
             "the cluster is split: corosync sees the node ids {members} there, and {own_members} on this machine. Check the network. If \
-             the key has changed, run 'corosync-cfgtool -R' on a node that has not restarted since"
+             the key has changed, run 'pengine cluster propagate --reload' on a node that has not restarted since"
         ));
     }
     let running = Vec::from_iter(setup.text("corosync-running").split_whitespace());
     let unheeded = Vec::from_iter(setup.text("corosync-written").split_whitespace().filter(|written| !running.contains(written)));
     if !running.is_empty() && !unheeded.is_empty() {
         problems.push(format!(
-            "corosync runs without these settings of its file, so the next reboot may isolate a node: {}. Run 'corosync-cfgtool -R'. If \
-             that refuses them, run 'pengine cluster stop' and 'start'",
+            "corosync runs without these settings of its file, so the next reboot may isolate a node: {}. Run 'pengine cluster propagate \
+             --reload'. If corosync refuses them, run 'pengine cluster stop' and 'start'",
             unheeded.join(", ")
         ));
     }

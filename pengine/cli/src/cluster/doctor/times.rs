@@ -79,7 +79,7 @@ fn of_two_node(setup: &Setup, cib: &Cib) -> Option<String> {
     let is_unapplied = setup.number("two-node-file") == Some(1) && setup.number("two-node") == Some(0);
     (is_unapplied && member_count(cib) == 2 && setup.text("quorum-device").is_empty()).then(|| {
         "corosync has not applied two_node from corosync.conf, so all resources stop if either node goes down. Run \
-         'corosync-cfgtool -R'"
+         'pengine cluster propagate --reload'"
             .to_owned()
     })
 }
