@@ -144,8 +144,6 @@ fn an_outage_that_ends_with_the_return_of_a_node_has_its_length() {
         shell_at(&practice.socket(), "pengine configure location only-n3 web rule -inf: '#uname' ne n3 --wait");
         press_for(page, "Cut the power: n3").await;
         page.shows("web is down.").await;
-        // The history counts in seconds, and no real node returns within one.
-        tokio::time::sleep(std::time::Duration::from_secs(1)).await;
         press_for(page, "Switch it on: n3").await;
         page.has(&running("web", "n3")).await;
         let history = shell_at(&practice.socket(), "pengine resource start web --wait; pengine history 2>&1");

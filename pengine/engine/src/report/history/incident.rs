@@ -166,7 +166,7 @@ impl<'m> OpenIncident<'m> {
         // After a cleanup, a probe finds what has been running all the time.
         let acted_on: BTreeSet<&String> = self.steps.iter().map(|step| &step.subject).chain(&self.hit).collect();
         outcome.effects.retain(|effect| effect.kind.is_outage() || effect.resources.iter().any(|name| acted_on.contains(name)));
-        add_downtimes(&mut outcome, &self.actions, |name| self.down_since.get(name).copied());
+        add_downtimes(&mut outcome, &self.actions, |name| self.down_since.get(name).copied(), &self.found_down);
         Incident { input: self.input.to_owned(), is_failure: self.is_failure, outcome, found_down: self.found_down.clone() }
     }
 }

@@ -31,11 +31,13 @@ impl LogEntry {
     }
 }
 
-/// Gives each resource that is back the time from its interruption to the end of its last start or promotion.
+/// Gives each resource that is back the time from its interruption to the end of its last start or promotion. `found_down` has
+/// those that were down before these actions.
 pub(in crate::report::history) fn add_downtimes<'e>(
     outcome: &mut Outcome,
     actions: impl IntoIterator<Item = &'e LogEntry>,
     down_since: impl Fn(&str) -> Option<i64>,
+    found_down: &BTreeSet<String>,
 ) {
     let ends: BTreeMap<(String, Act, String), i64> = actions
         .into_iter()
@@ -54,7 +56,8 @@ pub(in crate::report::history) fn add_downtimes<'e>(
             .flat_map(|name| effect.to.iter().filter_map(|node| ends.get(&(name.clone(), act, node.clone()))))
             .max();
         // A first start is no return from an interruption that another instance has had later.
-        let since = since.filter(|since| effect.kind != EffectKind::Start || until > Some(since));
+        let was_down = effect.resources.iter().any(|name| found_down.contains(name));
+        let since = since.filter(|since| effect.kind != EffectKind::Start || was_down || until > Some(since));
         // The times come from the clocks of several nodes.
         effect.downtime_s = since.zip(until).map(|(since, until)| u64::try_from(until.saturating_sub(since)).unwrap_or(0));
     }
@@ -95,7 +98,7 @@ impl ActionLog {
             steps.push(step);
         }
         let mut outcome = Outcome::of_steps(&steps, groups);
-        add_downtimes(&mut outcome, entries, |name| down_since.get(name).copied());
+        add_downtimes(&mut outcome, entries, |name| down_since.get(name).copied(), &BTreeSet::new());
         outcome
     }
 }
