@@ -1,5 +1,6 @@
 //! The limits of a call: its timeout and its cancellation.
 
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use pengine_controller::core::CallEnd;
@@ -12,6 +13,8 @@ use super::concurrency::Place;
 #[derive(Debug, Clone)]
 pub(super) struct CallLimits {
     deadline: Instant,
+    /// How long the tools of the programs that have ended had to wait.
+    waited: Arc<Mutex<Duration>>,
     cancelled: watch::Receiver<bool>,
     /// How much later the deadline is by now, because the agent's tools had to wait.
     pub(super) extra: watch::Receiver<Duration>,
@@ -21,7 +24,13 @@ pub(super) struct CallLimits {
 impl CallLimits {
     /// A timeout, and a cancellation.
     pub(super) fn new(time: Duration, cancelled: watch::Receiver<bool>) -> Self {
-        Self { deadline: Instant::now() + time, cancelled, extra: watch::channel(Duration::ZERO).1, place: Place::default() }
+        Self {
+            deadline: Instant::now() + time,
+            waited: Arc::default(),
+            cancelled,
+            extra: watch::channel(Duration::ZERO).1,
+            place: Place::default(),
+        }
     }
 
     /// Only a timeout.
@@ -42,8 +51,13 @@ impl CallLimits {
         Self { extra, ..self }
     }
 
+    /// Gives the rest of the call the extra time that one of its programs has got (EXEC-39).
+    pub(super) fn extend_like(&self, of_program: &Self) {
+        *self.waited.lock().unwrap_or_else(PoisonError::into_inner) += *of_program.extra.borrow();
+    }
+
     fn end(&self) -> Instant {
-        self.deadline + *self.extra.borrow()
+        self.deadline + *self.waited.lock().unwrap_or_else(PoisonError::into_inner) + *self.extra.borrow()
     }
 
     /// The time that is left.

@@ -75,18 +75,22 @@ impl Context {
         }
     }
 
-    async fn run_job(&self, call: &AgentCall, mut job: Job, limits: &CallLimits) -> io::Result<ProgramResult> {
+    async fn run_job(&self, call: &AgentCall, mut job: Job, of_call: &CallLimits) -> io::Result<ProgramResult> {
         let mut failed_runners = 0;
         while let Some(runner) = self.runner.as_ref().filter(|_| failed_runners < RUNNERS) {
-            let limits = self.limits_of(&job, limits);
-            match self.attend(call, &job, &limits, runner.run(&job, &limits)).await? {
+            let limits = self.limits_of(&job, of_call);
+            let result = self.attend(call, &job, &limits, runner.run(&job, &limits)).await?;
+            of_call.extend_like(&limits);
+            match result {
                 Ok(result) => return Ok(result),
                 Err(NotDone::Unrecorded(reason)) if job.needs_record => self.record_elsewhere(call, &mut job, reason),
                 Err(_) => failed_runners += 1,
             }
         }
-        let (record, limits) = (self.if_recorded(job.begin(), job.origin.is_lasting), self.limits_of(&job, limits));
-        Ok(self.attend(call, &job, &limits, Box::pin(job.run(record, &limits))).await)
+        let (record, limits) = (self.if_recorded(job.begin(), job.origin.is_lasting), self.limits_of(&job, of_call));
+        let result = self.attend(call, &job, &limits, Box::pin(job.run(record, &limits))).await;
+        of_call.extend_like(&limits);
+        Ok(result)
     }
 
     fn limits_of(&self, job: &Job, of_call: &CallLimits) -> CallLimits {

@@ -72,6 +72,7 @@ use self::evidence::Collector;
 pub(crate) use self::evidence::Sharing;
 pub(crate) use self::examiner::Examiner;
 use self::exits::Exits;
+use self::health_check::RecentChanges;
 use self::known_secrets::KnownSecrets;
 pub(crate) use self::launch::running_program;
 #[cfg(feature = "remote")]
@@ -117,6 +118,7 @@ struct Context {
     exits: Exits,
     files: Arc<ServiceFiles>,
     secrets: KnownSecrets,
+    recent_changes: RecentChanges,
     /// Not set if nobody keeps the evidence on failures.
     evidence: OnceLock<Arc<Collector>>,
     limits: ConcurrencyLimits,
@@ -181,6 +183,7 @@ impl Executor {
             exits,
             files: Arc::new(ServiceFiles::new(reader)),
             secrets: KnownSecrets::default(),
+            recent_changes: RecentChanges::default(),
             evidence: OnceLock::new(),
             logs: LogFolder::new(&settings),
             records: call_record::folder(&settings),

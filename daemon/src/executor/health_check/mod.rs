@@ -1,16 +1,19 @@
 //! Asks a service whether it works, after its agent has said that it runs (EXEC-40).
 
 mod http;
+mod recent_changes;
 mod tls;
 
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use pengine::agent::SecretValues;
 use pengine::cib::HealthCheck;
 use pengine_controller::core::{AgentCall, CallEnd, CallId};
-use tokio::net::TcpStream;
-use tokio::time::{Instant, sleep};
+use tokio::net::{TcpStream, lookup_host};
+use tokio::time::{Instant, sleep, timeout};
 
+pub(super) use self::recent_changes::RecentChanges;
 use super::call_limits::CallLimits;
 use super::outcome::{CallOutcome, ocf_status};
 use super::process::Program;
@@ -22,6 +25,10 @@ const USUAL_PATIENCE: Duration = Duration::from_secs(10);
 const PAUSES: [Duration; 2] = [Duration::from_millis(50), Duration::from_secs(1)];
 /// How long a command may take to end when it is asked to. A stop of its service waits for that.
 const GRACE: Duration = Duration::from_secs(1);
+/// The least time for resolving a name. At the very end of a start's time, the check has to fail, and not to count as impossible.
+const LEAST_LOOKUP_TIME: Duration = Duration::from_secs(1);
+/// The exit statuses of a shell that can't run a program, or can't find it.
+const NOT_RUN: [i32; 2] = [126, 127];
 /// The parameter with the exit status that the cluster expects.
 const EXPECTED: &str = "CRM_meta_op_target_rc";
 
@@ -47,11 +54,15 @@ pub(super) struct HealthChecks<'c> {
 
 impl HealthChecks<'_> {
     fn configured(&self) -> impl Iterator<Item = (HealthCheck, &str)> {
-        HealthCheck::ALL.into_iter().filter_map(|kind| Some((kind, self.call.parameters.get(kind.parameter())?.as_str())))
+        HealthCheck::ALL.into_iter().flat_map(|kind| {
+            let of_kind = self.call.parameters.iter().filter(move |(name, _)| name.starts_with(kind.parameter()));
+            of_kind.map(move |(_, value)| (kind, value.as_str()))
+        })
     }
 
     /// The outcome of the call, given that of its agent.
     pub(super) async fn judge(&self, of_agent: CallOutcome) -> CallOutcome {
+        self.context.recent_changes.note_operation(self.call);
         let is_promoted = matches!(of_agent.exit_status, ocf_status::PROMOTED | ocf_status::DEGRADED_PROMOTED);
         let is_running = is_promoted || matches!(of_agent.exit_status, ocf_status::FINE | ocf_status::DEGRADED);
         let expects_primary = self.call.parameters.get(EXPECTED).is_some_and(|status| status.parse() == Ok(ocf_status::PROMOTED));
@@ -63,7 +74,11 @@ impl HealthChecks<'_> {
         // From here on the call only waits, so others may have its place.
         self.limits.place.release();
         let is_monitor = self.call.interval_ms > 0;
-        let result = if is_monitor { Box::pin(self.check_all()).await } else { Box::pin(self.wait_until_passed()).await };
+        let result = if is_monitor {
+            Box::pin(self.check_for_monitor()).await
+        } else {
+            Box::pin(self.wait_until_passed(&self.call.action)).await
+        };
         let (exit_status, words) = match result {
             Ok(()) => return of_agent,
             Err(Miss::Cancelled) => return CallOutcome::ended(CallEnd::Cancelled),
@@ -77,8 +92,17 @@ impl HealthChecks<'_> {
         CallOutcome { exit_status, reason: reason::shown(&words, self.secrets), ..of_agent }
     }
 
+    async fn check_for_monitor(&self) -> Result<(), Miss> {
+        let Some(change) = self.context.recent_changes.before(self.call) else { return self.check_all().await };
+        let result = self.wait_until_passed(change).await;
+        if !matches!(result, Err(Miss::Cancelled)) {
+            self.context.recent_changes.note_checked(self.call);
+        }
+        result
+    }
+
     /// Repeats the checks until they pass, or until the time of the call is over.
-    async fn wait_until_passed(&self) -> Result<(), Miss> {
+    async fn wait_until_passed(&self, change: &str) -> Result<(), Miss> {
         let (began, mut pause, mut last) = (Instant::now(), PAUSES[0], None);
         loop {
             let words = match self.check_all().await {
@@ -88,11 +112,7 @@ impl HealthChecks<'_> {
             // The end of the time may have cut this attempt short, and then the one before says more.
             let words = last.take().filter(|_| self.limits.rest().is_zero()).unwrap_or(words);
             if self.limits.rest() <= pause {
-                return Err(Miss::Failed(format!(
-                    "{words}, still {} s after the {}",
-                    began.elapsed().as_secs(),
-                    self.call.action
-                )));
+                return Err(Miss::Failed(format!("{words}, still {} s after the {change}", began.elapsed().as_secs())));
             }
             tokio::select! {
                 () = sleep(pause) => {}
@@ -102,23 +122,38 @@ impl HealthChecks<'_> {
         }
     }
 
+    /// A check that can't be made doesn't keep the others from finding a failure.
     async fn check_all(&self) -> Result<(), Miss> {
-        for (kind, value) in self.configured() {
-            if let Some(form) = kind.mistake_in(value) {
-                return Err(Miss::Impossible(format!("the health check can't be made: {} has to be {form}", kind.setting())));
+        let mut result = Ok(());
+        for (kind, value) in Vec::from_iter(self.configured()) {
+            match self.check(kind, value).await {
+                impossible @ Err(Miss::Impossible(_)) => result = result.and(impossible),
+                other => other?,
             }
-            let has_own_timeout = self.call.interval_ms > 0 && !self.has_default_timeout;
-            let time = if has_own_timeout { self.limits.rest() } else { self.limits.rest().min(USUAL_PATIENCE) };
-            self.check(kind, value, time).await?;
         }
-        Ok(())
+        result
     }
 
-    async fn check(&self, kind: HealthCheck, value: &str, time: Duration) -> Result<(), Miss> {
-        let limits = self.limits.with_time(time);
+    /// How long the next check may take.
+    fn patience(&self) -> Duration {
+        if self.call.interval_ms > 0 && !self.has_default_timeout {
+            return self.limits.rest();
+        }
+        let of_monitors = self.call.parameters.get(HealthCheck::TIMEOUT).and_then(|ms| ms.parse().ok());
+        of_monitors.map_or(Duration::ZERO, Duration::from_millis).max(USUAL_PATIENCE).min(self.limits.rest())
+    }
+
+    async fn check(&self, kind: HealthCheck, value: &str) -> Result<(), Miss> {
+        if let Some(form) = kind.mistake_in(value) {
+            return Err(Miss::Impossible(format!("the health check can't be made: {} has to be {form}", kind.setting())));
+        }
+        let time = self.patience();
+        let (limits, lookup_time) = (self.limits.with_time(time), (time / 2).max(LEAST_LOOKUP_TIME));
         let (subject, answer) = match kind {
-            HealthCheck::Port => (format!("of port {value}"), within(&limits, connect(value)).await),
-            HealthCheck::Url => (format!("of {}", http::shown(value)), within(&limits, http::ask(value)).await),
+            HealthCheck::Port => (format!("of port {value}"), within(&limits, connect(value, lookup_time)).await),
+            HealthCheck::Url => {
+                (format!("of {}", http::shown(value)), within(&limits, http::ask(value, lookup_time, self.secrets)).await)
+            }
             // The command itself may have a password in it.
             HealthCheck::Command => ("by command".to_owned(), self.run_command(value, &limits).await),
         };
@@ -136,12 +171,13 @@ impl HealthChecks<'_> {
     async fn run_command(&self, command: &str, limits: &CallLimits) -> Result<Result<(), Miss>, CallEnd> {
         let mut variables = environment::basic(&self.context.settings);
         variables.insert(environment::INSTANCE.to_owned(), self.call.resource.clone().into());
-        // On its input, other users can't see the command in the list of processes.
+        // On its input, other users can't see the command in the list of processes. The shell reads all of the braces before it runs
+        // them, so the trap only fires for a syntax error.
         let program = Program {
             path: "/bin/sh".into(),
             arguments: Vec::new(),
             environment: variables,
-            input: format!("{{ {command}\n}} </dev/null\n"),
+            input: format!("trap 'exit 127' EXIT\n{{ trap - EXIT\n{command}\n}} </dev/null\n"),
             grace: GRACE,
         };
         // The record of the call belongs to its agent. With one of its own, the next daemon still finds the command after a crash.
@@ -153,7 +189,8 @@ impl HealthChecks<'_> {
             CallEnd::Exited if exit_status == 0 => Ok(Ok(())),
             CallEnd::Exited => {
                 let words = reason::last_words(&output, self.secrets).map(|words| format!(", {words}")).unwrap_or_default();
-                Ok(Err(Miss::Failed(format!("exit status {exit_status}{words}"))))
+                let miss = if NOT_RUN.contains(&exit_status) { Miss::Impossible } else { Miss::Failed };
+                Ok(Err(miss(format!("exit status {exit_status}{words}"))))
             }
             CallEnd::Error | CallEnd::NotInstalled => Ok(Err(Miss::Impossible(reason))),
             CallEnd::Cancelled | CallEnd::TimedOut => Err(end),
@@ -170,13 +207,19 @@ async fn within<T>(limits: &CallLimits, work: impl Future<Output = T>) -> Result
     }
 }
 
-async fn connect(value: &str) -> Result<(), Miss> {
+async fn connect(value: &str, lookup_time: Duration) -> Result<(), Miss> {
     let address = HealthCheck::host_and_port(value).ok_or_else(|| Miss::Impossible("this is no port".to_owned()))?;
-    open(address).await.map(drop)
+    open(address, lookup_time).await.map(drop)
 }
 
-async fn open(address: (&str, u16)) -> Result<TcpStream, Miss> {
-    TcpStream::connect(address).await.map_err(|error| match rustix::io::Errno::from_io_error(&error) {
+async fn open((host, port): (&str, u16), lookup_time: Duration) -> Result<TcpStream, Miss> {
+    // A name server that fails would otherwise take the service down on one node after the other.
+    let addresses: Vec<SocketAddr> = match timeout(lookup_time, lookup_host((host, port))).await {
+        Ok(Ok(found)) => found.collect(),
+        Ok(Err(error)) => return Err(Miss::Impossible(format!("its host name can't be resolved: {error}"))),
+        Err(_) => return Err(Miss::Impossible("its host name can't be resolved in time".to_owned())),
+    };
+    TcpStream::connect(addresses.as_slice()).await.map_err(|error| match rustix::io::Errno::from_io_error(&error) {
         // The daemon is short of files or memory, and the service may be well.
         Some(rustix::io::Errno::MFILE | rustix::io::Errno::NFILE | rustix::io::Errno::NOMEM) => {
             Miss::Impossible(error.to_string())

@@ -17,6 +17,9 @@ impl HealthCheck {
     /// All kinds, the cheapest first.
     pub const ALL: [Self; 3] = [Self::Port, Self::Url, Self::Command];
 
+    /// The parameter with the longest configured timeout of the monitors whose checks a call has to pass, in milliseconds.
+    pub const TIMEOUT: &str = "CRM_meta_health_check_timeout";
+
     /// The name of its setting on a monitor.
     #[must_use]
     pub fn setting(self) -> &'static str {
@@ -33,7 +36,7 @@ impl HealthCheck {
         Self::ALL.into_iter().find(|kind| kind.setting() == name)
     }
 
-    /// The parameter of a call that tells a node to make this check.
+    /// The parameter of a call that tells a node to make this check. The names of further checks of this kind begin with it.
     #[must_use]
     pub fn parameter(self) -> &'static str {
         match self {
@@ -57,7 +60,7 @@ impl HealthCheck {
     pub fn mistake_in(self, value: &str) -> Option<&'static str> {
         let (is_valid, form) = match self {
             Self::Port => (Self::host_and_port(value).is_some(), "a port with or without a host, such as 6379 or 192.0.2.9:6379"),
-            Self::Url => (is_url(value), "a URL without spaces that begins with http:// or https://"),
+            Self::Url => (is_url(value), "a URL that begins with http:// or https://, without spaces or an invalid port"),
             Self::Command => (!value.trim().is_empty(), "a shell command"),
         };
         (!is_valid).then_some(form)
@@ -65,10 +68,12 @@ impl HealthCheck {
 }
 
 fn is_url(value: &str) -> bool {
-    let rest = value.strip_prefix("http://").or_else(|| value.strip_prefix("https://"));
-    rest.is_some_and(|rest| {
-        !rest.is_empty() && !rest.starts_with(['/', ':']) && rest.chars().all(|letter| letter.is_ascii_graphic())
-    })
+    let Some(rest) = value.strip_prefix("http://").or_else(|| value.strip_prefix("https://")) else { return false };
+    let authority = rest.split(['/', '?', '#']).next().unwrap_or_default();
+    let address = authority.rsplit_once('@').map_or(authority, |(_, address)| address);
+    let has_port = address.contains(':') && !address.ends_with(']');
+    let has_address = if has_port { HealthCheck::host_and_port(address).is_some() } else { !address.is_empty() };
+    has_address && rest.chars().all(|letter| letter.is_ascii_graphic())
 }
 
 #[cfg(test)]
@@ -79,5 +84,15 @@ mod tests {
     fn a_port_may_have_a_host() {
         let read = ["80", "db.example.com:5432", "[::1]:80", "::1", "0", "http"].map(HealthCheck::host_and_port);
         assert_eq!(read, [Some(("localhost", 80)), Some(("db.example.com", 5432)), Some(("::1", 80)), None, None, None]);
+    }
+
+    #[test]
+    fn a_url_needs_a_host_and_a_possible_port() {
+        for url in ["http://oak", "https://ann:a:b@oak/c:d?e=f@g", "http://[::1]/", "http://[::1]:80?a"] {
+            assert_eq!(HealthCheck::Url.mistake_in(url), None, "{url}");
+        }
+        for url in ["oak", "http://:80/", "http://ann@/", "http://oak:80800/", "http://ann:a/b@oak/", "http://oak/a b"] {
+            assert!(HealthCheck::Url.mistake_in(url).is_some(), "{url}");
+        }
     }
 }

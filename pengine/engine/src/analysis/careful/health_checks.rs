@@ -2,9 +2,12 @@
 //!
 //! They travel as meta-attributes, which no digest includes. Probes get none, so a service that is ill is never taken for stopped.
 
+use std::collections::BTreeSet;
+
 use super::{Plan, StepWork};
-use crate::cib::HealthCheck;
-use crate::model::{Op, Resource, ResourceId, Role, SchedulerState, Task, op_element};
+use crate::actions::known_operation_settings;
+use crate::cib::{HealthCheck, parse_timeout_ms};
+use crate::model::{ActionKey, Op, Resource, ResourceId, Role, SchedulerState, Task, op_element};
 use crate::plan::recurring::{is_for_role, recurs, role_of};
 use crate::schedule::Schedule;
 
@@ -14,16 +17,25 @@ impl Schedule<'_> {
         for (step, &action) in plan.steps.iter_mut().zip(&self.selection.chosen) {
             let (StepWork::Call(call), Some(resource)) = (&mut step.work, self.run[action].resource) else { continue };
             // Any meta-attribute reaches the call. Somebody who may only set those must not get a command run as root.
-            call.parameters.retain(|(name, _)| HealthCheck::ALL.iter().all(|kind| **name != *kind.parameter()));
+            call.parameters.retain(|(name, _)| !is_of_check(name));
             let monitors = monitors_for(&self.run, resource, &call.action, call.interval_ms);
             for kind in HealthCheck::ALL {
-                if let Some(value) = monitors.iter().find_map(|monitor| setting_of(&self.run, monitor, kind)) {
-                    call.parameters.push((kind.parameter().into(), value.into()));
+                let values: BTreeSet<&str> = monitors.iter().filter_map(|monitor| setting_of(&self.run, monitor, kind)).collect();
+                for (at, value) in values.into_iter().enumerate() {
+                    let suffix = if at == 0 { String::new() } else { format!("_{at}") };
+                    call.parameters.push((format!("{}{suffix}", kind.parameter()).into(), value.into()));
                 }
+            }
+            if let Some(timeout_ms) = monitors.iter().filter_map(|monitor| timeout_of(&self.run, resource, monitor)).max() {
+                call.parameters.push((HealthCheck::TIMEOUT.into(), timeout_ms.to_string().into()));
             }
         }
         plan
     }
+}
+
+fn is_of_check(parameter: &str) -> bool {
+    parameter == HealthCheck::TIMEOUT || HealthCheck::ALL.iter().any(|kind| parameter.starts_with(kind.parameter()))
 }
 
 /// The monitors whose checks an operation has to pass.
@@ -37,7 +49,18 @@ fn monitors_for<'r>(run: &'r SchedulerState<'_>, resource: ResourceId, action: &
         _ => false,
     };
     let monitors = ops.iter().filter(|op| !fencing_device && !is_connection && op.task == Task::Monitor && recurs(op));
-    monitors.filter(is_meant).collect()
+    let has_check = |op: &&Op| HealthCheck::ALL.into_iter().any(|kind| setting_of(run, op, kind).is_some());
+    monitors.filter(is_meant).filter(has_check).collect()
+}
+
+/// The timeout of a monitor in milliseconds, if somebody has configured it.
+fn timeout_of(run: &SchedulerState<'_>, resource: ResourceId, monitor: &Op) -> Option<u32> {
+    let key = ActionKey::recurring(Task::Monitor, monitor.interval_ms);
+    match known_operation_settings(run, resource, key, Task::Monitor).map(|id| &run.plan.operations[id]) {
+        Some(settings) => (!settings.has_default_timeout).then_some(settings.timeout_ms),
+        // The monitor of a replica is not planned for an instance that is promoted right after its start.
+        None => op_element(run, monitor.element).attr("timeout").map(parse_timeout_ms),
+    }
 }
 
 /// The crm language makes it a parameter of the operation, unless it follows `op_meta`.
