@@ -13,10 +13,12 @@ const CLOCK_DIFFERENCE: u64 = 5;
 enum Identity {
     Planned(String),
     Ended(String),
-    /// The time tells the results of a recurring monitor apart, and the duration those of a notification that was repeated.
+    /// The time tells the results of a recurring monitor apart, and the duration those of a notification that was repeated. A service
+    /// may die in the second of its first monitor, so a failure is never the copy of a success.
     Operation {
         names: [Option<String>; 4],
         recurrence: Option<(Option<u32>, i64)>,
+        is_recurring_failure: bool,
         notification_ms: Option<u64>,
     },
     Fencing(String),
@@ -34,6 +36,7 @@ impl Identity {
             }) => Self::Operation {
                 names: [Some(resource.clone()), Some(operation.clone()), notification.clone(), transition.clone()],
                 recurrence: (interval_ms.is_some() || transition.is_none()).then_some((*interval_ms, entry.time)),
+                is_recurring_failure: interval_ms.is_some() && entry.failure().is_some(),
                 notification_ms: took_ms.filter(|_| notification.is_some()),
             },
             LogEvent::Fencing(fencing) => Self::Fencing(fencing.id.clone()),
@@ -201,6 +204,15 @@ mod tests {
         assert_eq!(merged([[begun(), ended()]]), [begun(), ended()]);
         assert_eq!(merged([[begun(), lost(12)], [begun(), lost(13)]]), [start(10, Ending::Unknown, false), lost(12)]);
         assert_eq!(merged([[begun(), lost(12), start(11, Ending::Done, true)]]), [start(10, Ending::Done, true), lost(12)]);
+    }
+
+    #[test]
+    fn a_monitor_may_succeed_and_fail_in_one_second() {
+        let both = [Ending::Done, Ending::Failed].map(|result| {
+            let call = LoggedOperation { interval_ms: Some(100), result, ..LoggedOperation::default() };
+            LogEntry { event: LogEvent::Operation(call), ..lost(10) }
+        });
+        assert_merged(&both, &both, &both);
     }
 
     #[test]
