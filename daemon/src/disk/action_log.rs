@@ -126,6 +126,11 @@ pub(crate) fn action_logs_since(inputs: &Path, since: Option<i64>) -> io::Result
     Ok(files)
 }
 
+/// Whether the disk has no room for the log beside a directory of inputs.
+pub(crate) fn is_action_log_full(inputs: &Path) -> bool {
+    check_room(&action_log_folder(inputs)).is_err_and(|error| error.kind() == io::ErrorKind::StorageFull)
+}
+
 /// Appends entries at once and without a sync, for a practice cluster.
 pub fn append_to_action_log(inputs: &Path, entries: &[LogEntry]) -> io::Result<()> {
     write_lines(&mut open_newest(&action_log_folder(inputs))?, entries)

@@ -32,7 +32,7 @@ use std::sync::mpsc as std_mpsc;
 use std::time::{Duration, Instant};
 
 pub use action_log::append_to_action_log;
-pub(crate) use action_log::{ActionLogWriter, action_logs_since};
+pub(crate) use action_log::{ActionLogWriter, action_logs_since, is_action_log_full};
 pub use archive::Archive;
 pub(crate) use archive::saved_inputs;
 pub use cib_file::{CibFile, ConfigurationError, EMPTY, first_configuration};

@@ -5,6 +5,7 @@
 
 mod changes;
 mod logs;
+mod losses;
 mod requests;
 mod review;
 mod thread;
@@ -17,6 +18,7 @@ use std::sync::Arc;
 
 pub(crate) use changes::ChangeFinder;
 use logs::LogReader;
+use losses::without_apparent_losses;
 use pengine::history::PAUSE_S;
 use pengine_control::{OutageState, RecordEntry, Recorded, Version};
 use requests::RequestFinder;
@@ -74,6 +76,7 @@ impl Recorder {
             return Ok(Vec::new());
         }
         let Some(present) = present() else { return Ok(Vec::new()) };
+        let log = without_apparent_losses(&log, &present.cib);
         self.store.add(review(&log, &present, checkpoint.as_ref(), open), now)
     }
 }

@@ -29,7 +29,7 @@ pub(super) struct Replay {
     pub nodes: BTreeSet<String>,
     /// Only its primaries count.
     pub is_of_primary: bool,
-    /// The nodes that have gone while it ran there, and were not fenced. It may still run there.
+    /// The nodes that have gone while it ran or stopped there, and were not fenced. It may still run there.
     lost: BTreeSet<String>,
     /// The nodes where its monitor has failed, and where it was not stopped since.
     failed: BTreeSet<String>,
@@ -61,8 +61,8 @@ impl Replay {
     pub fn follow(&mut self, entry: &LogEntry, call: &LoggedOperation) {
         match (call.operation.as_str(), call.result) {
             (_, Ending::Cancelled) => {}
-            ("stop", _) => self.stop(entry),
-            ("demote", _) if self.is_of_primary => self.stop(entry),
+            ("stop", _) => self.stop(entry, call),
+            ("demote", _) if self.is_of_primary => self.stop(entry, call),
             ("monitor" | "asyncmon", Ending::Failed | Ending::TimedOut) if self.nodes.contains(&entry.node) => {
                 self.failed.insert(entry.node.clone());
                 self.leave(entry, call.operation == "monitor" && call.interval_ms.is_none());
@@ -95,9 +95,14 @@ impl Replay {
         }
     }
 
-    fn stop(&mut self, entry: &LogEntry) {
+    fn stop(&mut self, entry: &LogEntry, call: &LoggedOperation) {
         self.failed.remove(&entry.node);
-        self.lost.remove(&entry.node);
+        // The command of a coordinator that is cut off may never have reached its node.
+        if call.result != Ending::Unknown {
+            self.lost.remove(&entry.node);
+        } else if self.nodes.contains(&entry.node) {
+            self.lost.insert(entry.node.clone());
+        }
         self.leave(entry, false);
     }
 
