@@ -64,12 +64,15 @@ pub fn judge(subject: &Subject, chance: &mut Rng, found: &mut Findings) {
     };
     let (said, expected, who) = (answers("second"), answers("first"), format!("2 {spelling:?}"));
     found.compare(&format!("{who} findings"), &said.0, &expected.0);
-    found.compare(&format!("{who} causes"), &said.1, &expected.1);
     // Further resources are load, which decides between nodes that are equally good.
     let nodes = if spelling == Unrelated { subject.nodes() } else { Vec::new() };
     let without_node = |command: String| {
         Vec::from_iter(command.split([' ', '.']).filter(|word| nodes.iter().all(|node| node != word))).join(" ")
     };
+    let without_target = |causes: &str| {
+        nodes.iter().fold(causes.to_owned(), |causes, node| causes.replace(&format!("will move to {node}."), "will move."))
+    };
+    found.compare(&format!("{who} causes"), &without_target(&said.1), &without_target(&expected.1));
     let [said, expected] = [said.2, expected.2].map(|commands| Vec::from_iter(commands.into_iter().map(without_node)));
     found.compare(&format!("{who} remedies"), &said, &expected);
 }
