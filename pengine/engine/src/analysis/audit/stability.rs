@@ -137,7 +137,9 @@ fn plan<S: Scope>(cib: &Cib, settings: &Settings, scope: &S, is_own: bool) -> Re
     let mut planned = snapshot.schedule();
     scope.check(&mut planned)?;
     if !is_own || !planned.may_need_precautions() {
-        let round = Round::of(&planned, is_own);
+        // A plan that needs no precaution may still change an assignment, such as that of a primary that has failed.
+        let assignments = if is_own { planned.assignment_changes() } else { Vec::new() };
+        let round = Round { assignments, ..Round::of(&planned, is_own) };
         return Ok((services, (planned.run.cluster, round)));
     }
     // An excerpt can't tell: without its surroundings, it may lack a fence device.
