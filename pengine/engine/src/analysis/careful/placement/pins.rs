@@ -6,7 +6,7 @@ use super::fleet::{Unit, UnitKind};
 use super::ledger::Ledger;
 use super::modelling::foreseen_node;
 use super::{primaries, rolling, slow_starts};
-use crate::model::{Cluster, NodeId, Pin, PinReason, Precautions, ResourceId, SchedulerState};
+use crate::model::{Cluster, NodeId, Pin, PinReason, Precautions, ResourceId, Role, SchedulerState};
 
 /// The precautions of a run, with all that the placer adds.
 pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Precautions {
@@ -20,13 +20,24 @@ pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Prec
         || ledger.fleet.units.iter().any(|unit| unit.kind == UnitKind::Reserved);
     for (at, unit) in ledger.fleet.units.iter().enumerate().filter(|(_, unit)| unit.kind != UnitKind::Reserved) {
         // Where only room is missing, the scheduler finds that, too, and its reason has the amounts.
-        let lacks_only_room = unit.kind == UnitKind::Single && unit.partners.is_empty() && !keeps_room;
+        let lacks_only_room = unit.kind == UnitKind::Single
+            && unit.partners.is_empty()
+            && !keeps_room
+            && !sways_primary(ledger.fleet.cluster, unit);
         if !(lacks_only_room && ledger.nodes_of(at).next().is_none() && !unit.homes.iter().any(|home| home.is_active)) {
             pin_unit(ledger, at, &mut precautions);
         }
     }
     limit_others(ledger, &mut precautions);
     precautions
+}
+
+/// Whether the preferences of a unit may be why a primary changes. Without a pin, one that can't start would move it in vain.
+fn sways_primary(cluster: &Cluster, unit: &Unit) -> bool {
+    let owners = unit.parts.iter().flat_map(|part| cluster.ancestry(part.leaf));
+    let colocations = owners.flat_map(|own| &cluster[own].this_with).map(|&id| &cluster[id]);
+    let mut instances = colocations.filter(|at| at.primary_role.is_some()).flat_map(|at| cluster.leaves(at.primary));
+    instances.any(|leaf| (cluster[leaf].role == Role::Promoted) != (cluster[leaf].next_role == Role::Promoted))
 }
 
 fn names(cluster: &Cluster, nodes: impl IntoIterator<Item = NodeId>) -> Vec<String> {
