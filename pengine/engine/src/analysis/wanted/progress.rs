@@ -10,7 +10,7 @@ use crate::analysis::careful::starts_of_group;
 use crate::analysis::explain::ExplainContext;
 use crate::analysis::stuck::Stuck;
 use crate::cib::Score;
-use crate::model::{ActionId, Hold, NodeId, Requires, ResourceId, Role, Task, this_with};
+use crate::model::{ActionId, Hold, NodeId, PinReason, Requires, ResourceId, Role, SchedulerState, Task, this_with};
 use crate::schedule::Schedule;
 
 /// What a controller knows beyond the CIB. The default is for a cluster that Pacemaker runs.
@@ -34,6 +34,14 @@ pub(super) struct Progress<'s, 'c> {
     /// What is not managed, by its configured name, each with its nodes.
     restraints: BTreeMap<&'s str, Vec<(Vec<&'s str>, Restraint)>>,
     holds: &'s [Hold],
+}
+
+/// The resource for which the placer stops another one. That stop waits as long as the start does.
+fn successor(run: &SchedulerState<'_>, id: ResourceId) -> Option<ResourceId> {
+    match &run.precautions.pins.get(&run[id].xml_id)?.reason {
+        PinReason::Yields(name) | PinReason::Preempted(name) => run.cluster.find(name),
+        _ => None,
+    }
 }
 
 impl<'s, 'c> Progress<'s, 'c> {
@@ -100,7 +108,8 @@ impl<'s, 'c> Progress<'s, 'c> {
         if self.actions(id, task).any(|action| self.can_run(action)) {
             // Our controller also lets a stop wait for fencing if the start has to.
             // The same holds for a demotion and the promotion of another instance.
-            let tied = if task == Task::Demote { run.cluster.leaves(run.cluster.top_of(id)) } else { vec![id] };
+            let mut tied = if task == Task::Demote { run.cluster.leaves(run.cluster.top_of(id)) } else { vec![id] };
+            tied.extend(successor(run, id).into_iter().flat_map(|successor| run.cluster.leaves(successor)));
             let of_group = starts_of_group(run, id).filter(|_| self.circumstances.is_careful);
             let mut actions = tied.iter().flat_map(|&instance| &run[instance].actions).copied().chain(of_group);
             let waits = is_idle || actions.any(|action| self.after_fencing.contains_key(&action));

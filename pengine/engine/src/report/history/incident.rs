@@ -106,9 +106,10 @@ impl<'m> OpenIncident<'m> {
         let causes = causes(course.before, now, Vec::new());
         self.is_failure |= causes.iter().any(is_failure);
         // Without fencing, the scheduler forgets at once what ran on a lost node.
-        let is_lost = |node: &String| {
-            causes.iter().any(|cause| matches!(cause, Cause::Node { node: lost, change: NodeChange::Lost } if lost == node))
-        };
+        // A guest goes offline with its lost host.
+        let has_loss = causes.iter().any(|cause| matches!(cause, Cause::Node { change: NodeChange::Lost, .. }));
+        let is_gone = |cause: &Cause, name: &String| matches!(cause, Cause::Node { node, change: NodeChange::Lost | NodeChange::Left } if node == name);
+        let is_lost = |node: &String| has_loss && causes.iter().any(|cause| is_gone(cause, node));
         let is_active = |name: &str, node: &str| now.records.get(name, node).is_some_and(|record| record.is_active);
         let on_lost_nodes = now.records.places().filter(|(name, node)| is_lost(node) && is_active(name, node));
         let known: BTreeSet<&str> = course.before.iter().flat_map(|before| before.layout.interrupted()).collect();
