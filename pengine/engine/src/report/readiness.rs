@@ -19,6 +19,8 @@ impl fmt::Display for Gap {
             GapKind::Path => write!(out, "{detail} doesn't exist there"),
             GapKind::Secret => write!(out, "{detail}"),
             GapKind::Rejected => write!(out, "its agent's validate-all fails there, but not on another node ({detail})"),
+            GapKind::FailedProbe if detail.is_empty() => write!(out, "its last probe has failed there"),
+            GapKind::FailedProbe => write!(out, "its last probe has failed there ({detail})"),
         }
     }
 }
@@ -43,6 +45,9 @@ impl Unready {
             GapKind::Software => format!("install the missing program on {node}"),
             GapKind::Path => format!("provide {detail} on {node}, as on the other nodes"),
             GapKind::Secret => format!("copy the secret to {node} with 'cibsecret sync'"),
+            GapKind::FailedProbe => {
+                format!("once that is corrected on {node}, run '{}'", pengine_command(&["resource", "cleanup", resource, node]))
+            }
             GapKind::Rejected => {
                 format!("correct that on {node}; 'crm_resource --resource {resource} --validate' there repeats the check")
             }

@@ -38,6 +38,8 @@ pub enum GapKind {
     Secret,
     /// The agent's `validate-all` fails, although it succeeds on another node.
     Rejected,
+    /// A probe has found that the node can't run the resource. Its result bans the resource until somebody cleans it up.
+    FailedProbe,
 }
 
 /// The words for the kinds in the attribute.

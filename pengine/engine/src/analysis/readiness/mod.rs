@@ -20,6 +20,7 @@ pub use gap::{CANNOT_RUN, Gap, GapKind};
 use rustc_hash::FxHashMap;
 
 use super::careful::is_of_pengined;
+use super::record::Entry;
 use crate::cib::Cib;
 use crate::model::{Cluster, NodeId, ResourceId, SchedulerState, Settings};
 use crate::read::constraints;
@@ -62,6 +63,33 @@ impl Unready {
             };
             let allowed = Allowed::on(cluster, node);
             found.extend(records.iter().filter(|record| allowed.has(record.leaf)).map(|record| record.unready(cluster)));
+        }
+        found
+    }
+
+    /// The cluster nodes that a probe keeps a resource from, and that have no gap for it. The scheduler doesn't count such a probe as a
+    /// failure (HIST-31), so nothing else shows it while the resource runs on another node.
+    pub(crate) fn after_failed_probes(run: &SchedulerState<'_>) -> Vec<Self> {
+        let cluster = &run.cluster;
+        let mut probes =
+            Vec::from_iter(run.history.failed.iter().map(|failed| (failed, Entry::read(run.cib.element(failed.entry)))));
+        probes.retain(|(failed, entry)| {
+            let (resource, node) = (&cluster[failed.resource], &cluster[failed.node]);
+            let is_ordinary = !resource.removed && !resource.fencing_device && cluster.bundle_of(failed.resource).is_none();
+            entry.is_masked_probe() && is_ordinary && node.is_available() && !node.is_remote_kind()
+        });
+        if probes.is_empty() || !is_of_pengined(run.cib) {
+            return Vec::new();
+        }
+        let mut known = BTreeSet::from_iter(records(run).iter().map(|record| (&cluster[record.leaf].xml_id, record.node)));
+        let (mut allowed, mut found) = (FxHashMap::default(), Vec::new());
+        for (failed, entry) in probes {
+            let (leaf, node) = (failed.resource, failed.node);
+            let is_allowed = allowed.entry(node).or_insert_with(|| Allowed::on(cluster, node)).has(leaf);
+            if is_allowed && !cluster[leaf].active_on.contains(&node) && known.insert((&cluster[leaf].xml_id, node)) {
+                let gap = Gap::new(GapKind::FailedProbe, entry.reason().unwrap_or_default());
+                found.push(Record { leaf, node, gap }.unready(cluster));
+            }
         }
         found
     }

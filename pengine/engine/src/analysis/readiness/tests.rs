@@ -118,3 +118,20 @@ fn a_mere_partner_hides_no_path() {
     assert!(is_seen("colocation together inf: site shop"));
     assert!(!is_seen("colocation together inf: site shop\norder first Mandatory: shop site"));
 }
+
+/// NODE-98: a probe that has missed a program bans the resource, also after the program was installed.
+#[test]
+fn a_failed_probe_counts_where_the_resource_may_run() {
+    let found = |constraint: &str| {
+        let mut cib = cluster(&format!("primitive p Dummy\nlocation home p 10: a\n{constraint}"));
+        let mut entries = cib.section("status").unwrap().descendants();
+        let probe =
+            entries.find(|entry| entry.name() == "lrm_rsc_op" && entry.attr("rc-code") == Some("7")).unwrap().element_id();
+        cib.tree_mut().set(probe, "rc-code", "5");
+        let settings = Settings::default();
+        let unready = Unready::after_failed_probes(&Snapshot::read(&cib, &settings).schedule().run);
+        Vec::from_iter(unready.iter().map(Unready::to_string))
+    };
+    assert_eq!(found(""), ["b can't run p, because its last probe has failed there"]);
+    assert_eq!(found("location no p -inf: b"), [""; 0]);
+}

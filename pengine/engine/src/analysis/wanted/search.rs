@@ -108,7 +108,7 @@ impl Assessment {
             passed_over: bans.get(&BanReason::FailedPromotion).cloned().unwrap_or_default(),
             refused: bans.get(&BanReason::RefusedMigration).cloned().into_iter().flatten().collect(),
             redundancy: Redundancy::all(&plain.run),
-            unready: Unready::relevant(&plain.run),
+            unready: [Unready::relevant(&plain.run), Unready::after_failed_probes(&plain.run)].concat(),
             votes: VoteTrouble::of(plain.run.cib, &plain.run.cluster),
             unmoved: unmoved(&plan.run),
             replicas: super::ReplicaIssue::all(&plan.run),
