@@ -72,7 +72,7 @@ use self::evidence::Collector;
 pub(crate) use self::evidence::Sharing;
 pub(crate) use self::examiner::Examiner;
 use self::exits::Exits;
-use self::health_check::RecentChanges;
+use self::health_check::{NewChecks, RecentChanges};
 use self::known_secrets::KnownSecrets;
 pub(crate) use self::launch::running_program;
 #[cfg(feature = "remote")]
@@ -119,6 +119,7 @@ struct Context {
     files: Arc<ServiceFiles>,
     secrets: KnownSecrets,
     recent_changes: RecentChanges,
+    new_checks: NewChecks,
     /// Not set if nobody keeps the evidence on failures.
     evidence: OnceLock<Arc<Collector>>,
     limits: ConcurrencyLimits,
@@ -184,6 +185,7 @@ impl Executor {
             files: Arc::new(ServiceFiles::new(reader)),
             secrets: KnownSecrets::default(),
             recent_changes: RecentChanges::default(),
+            new_checks: NewChecks::default(),
             evidence: OnceLock::new(),
             logs: LogFolder::new(&settings),
             records: call_record::folder(&settings),

@@ -1,6 +1,7 @@
 //! Asks a service whether it works, after its agent has said that it runs (EXEC-40).
 
 mod http;
+mod new_checks;
 mod recent_changes;
 mod tls;
 
@@ -13,6 +14,7 @@ use pengine_controller::core::{AgentCall, CallEnd, CallId};
 use tokio::net::{TcpStream, lookup_host};
 use tokio::time::{Instant, sleep, timeout};
 
+pub(super) use self::new_checks::NewChecks;
 pub(super) use self::recent_changes::RecentChanges;
 use super::call_limits::CallLimits;
 use super::outcome::{CallOutcome, ocf_status};
@@ -63,6 +65,7 @@ impl HealthChecks<'_> {
     /// The outcome of the call, given that of its agent.
     pub(super) async fn judge(&self, of_agent: CallOutcome) -> CallOutcome {
         self.context.recent_changes.note_operation(self.call);
+        self.context.new_checks.note_call(self.call, self.configured().map(|(_, value)| value));
         let is_promoted = matches!(of_agent.exit_status, ocf_status::PROMOTED | ocf_status::DEGRADED_PROMOTED);
         let is_running = is_promoted || matches!(of_agent.exit_status, ocf_status::FINE | ocf_status::DEGRADED);
         let expects_primary = self.call.parameters.get(EXPECTED).is_some_and(|status| status.parse() == Ok(ocf_status::PROMOTED));
@@ -122,13 +125,18 @@ impl HealthChecks<'_> {
         }
     }
 
-    /// A check that can't be made doesn't keep the others from finding a failure.
+    /// A check that is new or can't be made doesn't keep the others from finding a failure.
     async fn check_all(&self) -> Result<(), Miss> {
-        let mut result = Ok(());
+        let (new_checks, mut result) = (&self.context.new_checks, Ok(()));
         for (kind, value) in Vec::from_iter(self.configured()) {
             match self.check(kind, value).await {
+                Ok(()) => new_checks.note_passed(self.call, value),
+                Err(Miss::Failed(words)) if new_checks.has(self.call, value) => {
+                    result =
+                        result.and(Err(Miss::Impossible(format!("is the new check right? It has never passed, and {words}"))));
+                }
                 impossible @ Err(Miss::Impossible(_)) => result = result.and(impossible),
-                other => other?,
+                failed => return failed,
             }
         }
         result
