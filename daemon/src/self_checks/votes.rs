@@ -29,8 +29,8 @@ impl Look {
         let (document, counting) = (node.replica().document(), node.corosync().counting.as_ref()?);
         let wanted = counting.record_for(document.cib());
         let has_quorum = document.cib().root().attr("have-quorum").is_some_and(is_true);
-        let is_certain =
-            !has_quorum || wanted.is_none() || counting.device.is_some_and(|device| device.state == DeviceState::Voting);
+        let is_voting = counting.device.is_some_and(|device| device.state == DeviceState::Voting);
+        let is_certain = !has_quorum || wanted.is_none() || is_voting || counting.is_lowered;
         Some(Self { present: document.attributes(name).remove(VOTES), wanted, is_certain })
     }
 }

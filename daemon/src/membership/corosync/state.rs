@@ -96,6 +96,7 @@ fn counting(
     Ok(Counting {
         expected: info.highest_expected,
         needed: info.quorum,
+        is_lowered: votes::is_lowered(info, votes, map::number(map, "quorum.expected_votes")?),
         weights: unequal.filter_map(|(node, &votes)| Some((node.id?.to_string(), votes))).collect(),
         tie_breaker,
         device: sync_ms.map(|sync_ms| Device { votes: info.qdevice_votes.max(1), state, sync_ms }),

@@ -22,15 +22,24 @@ pub(super) fn takes_majority(info: &NodeInfo, votes: &[u32]) -> bool {
     is_exclusive(info, votes) && !info.flags.contains(Flags::VOTEQUORUM_INFO_AUTO_TIE_BREAKER) && of_half < info.quorum.into()
 }
 
+/// Whether somebody has told the running corosync to expect at most half of the votes. `configured` is what its file expects.
+pub(super) fn is_lowered(info: &NodeInfo, votes: &[u32], configured: Option<u32>) -> bool {
+    // With these options, corosync lowers the votes by itself.
+    let automatic = Flags::VOTEQUORUM_INFO_LAST_MAN_STANDING | Flags::VOTEQUORUM_INFO_ALLOW_DOWNSCALE;
+    let listed: u64 = votes.iter().copied().map(u64::from).sum();
+    !info.flags.intersects(automatic)
+        && 2 * u64::from(info.highest_expected) <= listed
+        && configured != Some(info.highest_expected)
+}
+
 #[cfg(test)]
 mod tests {
     use rust_corosync::votequorum::NodeState;
 
     use super::*;
 
-    /// Whether quorum is exclusive, and whether it takes a majority of the nodes.
-    fn judged(votes: &[u32], qdevice_votes: u32, expected: u32, flags: Flags) -> (bool, bool) {
-        let info = NodeInfo {
+    fn info(qdevice_votes: u32, expected: u32, flags: Flags) -> NodeInfo {
+        NodeInfo {
             node_id: 1.into(),
             node_state: NodeState::Member,
             node_votes: 1,
@@ -40,8 +49,23 @@ mod tests {
             flags,
             qdevice_votes,
             qdevice_name: String::new(),
-        };
+        }
+    }
+
+    /// Whether quorum is exclusive, and whether it takes a majority of the nodes.
+    fn judged(votes: &[u32], qdevice_votes: u32, expected: u32, flags: Flags) -> (bool, bool) {
+        let info = info(qdevice_votes, expected, flags);
         (is_exclusive(&info, votes), takes_majority(&info, votes))
+    }
+
+    /// NODE-99: only an administrator's change at run time counts.
+    #[test]
+    fn votes_are_lowered_if_neither_the_file_nor_an_option_explains_them() {
+        assert!(is_lowered(&info(0, 1, Flags::empty()), &[1, 1], None));
+        assert!(is_lowered(&info(0, 1, Flags::empty()), &[1, 1, 1], Some(3)));
+        assert!(!is_lowered(&info(0, 1, Flags::empty()), &[1, 1, 1], Some(1)));
+        assert!(!is_lowered(&info(0, 1, Flags::empty()), &[1], None));
+        assert!(!is_lowered(&info(0, 2, Flags::VOTEQUORUM_INFO_LAST_MAN_STANDING), &[1; 4], None));
     }
 
     /// STON-12: the votes and flags that are in effect decide.

@@ -20,7 +20,7 @@ impl Section {
         let is_pair = expected == 2 && self.has_quorum_flag("two_node") && device.is_none() && tie_breaker.is_none();
         let weights = nodes.iter().filter(|(_, votes)| *votes != 1).filter_map(|&(id, votes)| Some((id?.to_string(), votes)));
         let needed = if is_pair { 1 } else { expected / 2 + 1 };
-        Some(Counting { expected, needed, weights: weights.collect(), tie_breaker, device, watchdog_ms: None })
+        Some(Counting { expected, needed, weights: weights.collect(), tie_breaker, device, ..Counting::default() })
     }
 
     /// The votes of a node in the list.

@@ -17,6 +17,12 @@ impl fmt::Display for VoteTrouble {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::TooFew(_) | Self::AwaitsAll(_) => out.write_str("the cluster has no quorum"),
+            Self::Lowered(absent) => write!(
+                out,
+                "the cluster has quorum without {} only because its expected votes were lowered. After the repair, run 'pengine \
+                 cluster return-to-normal'",
+                listed(&names(absent))
+            ),
             Self::SilentDevice(_) => {
                 out.write_str("the vote of the quorum device is missing, so the loss of a node may cost the quorum")
             }
@@ -43,6 +49,7 @@ impl VoteTrouble {
                 tally.sum(),
                 tally.absence().unwrap_or_default()
             ),
+            Self::Lowered(_) => String::new(),
             Self::SilentDevice(tally) => tally.device_fault().unwrap_or_default(),
             Self::EarlyReset { watchdog_ms, sync_ms } => format!(
                 "corosync then waits up to {} s for the quorum device (sync_timeout), and doesn't answer sbd meanwhile, but \
@@ -64,6 +71,7 @@ impl VoteTrouble {
                 }));
                 if ways.is_empty() { "compare the nodes with 'corosync-quorumtool -s'".to_owned() } else { ways.join(". Or ") }
             }
+            Self::Lowered(_) => format!("follow \"Return to normal\" in {LAST_NODE_GUIDE}"),
             Self::SilentDevice(tally) => tally.device_repair().unwrap_or_default(),
             Self::NoSpareVote(..) if self.is_of_plain_pair() => {
                 "add a quorum device, or set 'two_node: 1' in the quorum section of corosync.conf".to_owned()

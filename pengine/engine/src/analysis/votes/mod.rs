@@ -30,6 +30,9 @@ pub struct Counting {
     pub expected: u32,
     /// The votes that give quorum.
     pub needed: u32,
+    /// Whether somebody has lowered the expected votes at run time, so that a minority has quorum.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub is_lowered: bool,
     /// The votes of the nodes that don't have exactly one, by their ids.
     pub weights: BTreeMap<String, u32>,
     /// The id of the node whose half keeps quorum after an even split (`auto_tie_breaker`).

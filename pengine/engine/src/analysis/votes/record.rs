@@ -12,6 +12,7 @@ const STATES: [(DeviceState, &str); 4] = [
 impl Counting {
     pub(super) fn record(&self) -> String {
         let mut words = vec![format!("expected={} needed={}", self.expected, self.needed)];
+        words.extend(self.is_lowered.then(|| "lowered=yes".to_owned()));
         words.extend(self.weights.iter().map(|(id, votes)| format!("node={id}:{votes}")));
         words.extend(self.tie_breaker.iter().map(|id| format!("tie-breaker={id}")));
         if let Some(Device { votes, state, sync_ms }) = self.device {
@@ -30,6 +31,7 @@ impl Counting {
             match (name, &Vec::from_iter(value.split(':'))[..]) {
                 ("expected", [votes]) => found.expected = votes.parse().ok()?,
                 ("needed", [votes]) => found.needed = votes.parse().ok()?,
+                ("lowered", ["yes"]) => found.is_lowered = true,
                 ("node", [id, votes]) => drop(found.weights.insert((*id).to_owned(), votes.parse().ok()?)),
                 ("tie-breaker", [id]) => found.tie_breaker = Some((*id).to_owned()),
                 ("device", [votes, state, sync_ms]) => {

@@ -60,9 +60,19 @@ fn only_a_pair_that_needs_both_votes_is_unexpected() {
     assert_eq!(is_expected(&["expected=2 needed=2"; 2]), Some(false));
 }
 
+/// NODE-99: the status reminds of `go-on-alone` until the others are back.
+#[test]
+fn lowered_votes_are_named_while_nodes_are_missing() {
+    let alone = "expected=1 needed=1 lowered=yes device=1:stopped:30000";
+    let found = trouble(true, &[alone, "-", "-"]).unwrap();
+    assert!(found.is_expected() && found.to_string().contains("without n2 and n3"), "{found}");
+    assert!(found.to_string().ends_with("'pengine cluster return-to-normal'"), "{found}");
+    assert_eq!(trouble(true, &["expected=1 needed=1", "-"]), None, "corosync's list may have only one node");
+}
+
 #[test]
 fn a_record_is_read_as_it_was_written() {
-    let record = "expected=5 needed=3 node=1:2 tie-breaker=1 device=1:silent:30000 watchdog=5000";
+    let record = "expected=5 needed=3 lowered=yes node=1:2 tie-breaker=1 device=1:silent:30000 watchdog=5000";
     assert_eq!(Counting::of_record(&format!("{record} later=1")).unwrap().record(), record);
     assert_eq!(Counting::of_record("needed=many"), None);
     assert_eq!(Counting::usual(2).record_for(&cluster(true, &["", ""])), None);

@@ -32,6 +32,8 @@ pub enum VoteTrouble {
     TooFew(Tally),
     /// There are enough, but corosync waits until it has seen all nodes once.
     AwaitsAll(Tally),
+    /// The cluster has quorum without these nodes, because somebody has lowered the expected votes.
+    Lowered(Vec<String>),
     /// The cluster has quorum, but not the vote of its device.
     SilentDevice(Tally),
     /// The cluster has quorum, and would lose it with any one of these nodes.
@@ -52,6 +54,10 @@ impl VoteTrouble {
             return None;
         }
         let members = votes.members_in(cib);
+        // This comes before the device, because corosync no longer asks for its vote.
+        if votes.counting.is_lowered && members.len() < votes.voters.len() {
+            return Some(Self::Lowered(votes.tally(&members).absent));
+        }
         if members.iter().any(|voter| voter.lacks_device()) {
             return Some(Self::SilentDevice(votes.tally(&members)));
         }
@@ -78,10 +84,14 @@ impl VoteTrouble {
         matches!(self, Self::TooFew(_) | Self::AwaitsAll(_))
     }
 
-    /// Whether it only follows from a node that is offline, or from votes that somebody has made unequal on purpose.
+    /// Whether it only follows from a node that is offline, or from votes that somebody has changed on purpose.
     #[must_use]
     pub fn is_expected(&self) -> bool {
-        matches!(self, Self::NoSpareVote(tally, _) if tally.present < tally.expected || !self.is_of_plain_pair())
+        match self {
+            Self::Lowered(_) => true,
+            Self::NoSpareVote(tally, _) => tally.present < tally.expected || !self.is_of_plain_pair(),
+            _ => false,
+        }
     }
 
     /// Whether it is about two nodes that each need the other.
