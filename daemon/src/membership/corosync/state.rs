@@ -100,6 +100,7 @@ fn counting(
         weights: unequal.filter_map(|(node, &votes)| Some((node.id?.to_string(), votes))).collect(),
         tie_breaker,
         device: sync_ms.map(|sync_ms| Device { votes: info.qdevice_votes.max(1), state, sync_ms }),
+        waits_despite_device: sync_ms.is_some() && info.flags.contains(NodeInfoFlags::VOTEQUORUM_INFO_WAIT_FOR_ALL),
         // The coordinator judges the watchdogs itself (STON-12).
         watchdog_ms: None,
     })

@@ -20,7 +20,15 @@ impl Section {
         let is_pair = expected == 2 && self.has_quorum_flag("two_node") && device.is_none() && tie_breaker.is_none();
         let weights = nodes.iter().filter(|(_, votes)| *votes != 1).filter_map(|&(id, votes)| Some((id?.to_string(), votes)));
         let needed = if is_pair { 1 } else { expected / 2 + 1 };
-        Some(Counting { expected, needed, weights: weights.collect(), tie_breaker, device, ..Counting::default() })
+        Some(Counting {
+            expected,
+            needed,
+            weights: weights.collect(),
+            tie_breaker,
+            device,
+            waits_despite_device: device.is_some() && self.has_quorum_flag("wait_for_all"),
+            ..Counting::default()
+        })
     }
 
     /// The votes of a node in the list.

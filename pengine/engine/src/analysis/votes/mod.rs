@@ -39,6 +39,9 @@ pub struct Counting {
     pub tie_breaker: Option<String>,
     /// The quorum device, if corosync is configured with one.
     pub device: Option<Device>,
+    /// Whether `wait_for_all` is set beside a quorum device, so that even the device's vote may give no quorum.
+    #[cfg_attr(feature = "serde", serde(default))]
+    pub waits_despite_device: bool,
     /// The timeout of sbd's watchdog in milliseconds, if sbd has no disks and so depends on corosync.
     pub watchdog_ms: Option<u64>,
 }

@@ -19,6 +19,7 @@ impl Counting {
             let state = STATES.iter().find(|(known, _)| *known == state).map_or("", |(_, word)| word);
             words.push(format!("device={votes}:{state}:{sync_ms}"));
         }
+        words.extend(self.waits_despite_device.then(|| "wait-for-all=yes".to_owned()));
         words.extend(self.watchdog_ms.map(|ms| format!("watchdog={ms}")));
         words.join(" ")
     }
@@ -38,6 +39,7 @@ impl Counting {
                     let &(state, _) = STATES.iter().find(|(_, word)| word == state)?;
                     found.device = Some(Device { votes: votes.parse().ok()?, state, sync_ms: sync_ms.parse().ok()? });
                 }
+                ("wait-for-all", ["yes"]) => found.waits_despite_device = true,
                 ("watchdog", [ms]) => found.watchdog_ms = Some(ms.parse().ok()?),
                 _ => {}
             }

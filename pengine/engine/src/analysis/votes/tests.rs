@@ -48,6 +48,8 @@ fn a_lost_quorum_has_its_sum() {
     assert_eq!(text(&["", "-", "-"]), "it has 1 of 3 votes, and needs 2. n2 and n3 are missing");
     assert!(text(&[STOPPED, "-"]).ends_with("n2 is missing, and corosync-qdevice isn't running on n1"));
     assert!(text(&["", "", "-"]).contains("wait_for_all"));
+    assert!(text(&[VOTING, "-"]).contains("the quorum device gives n1 no vote"), "the record is outdated");
+    assert!(text(&[&format!("{VOTING} wait-for-all=yes"), "-"]).contains("wait_for_all"));
 }
 
 #[test]
@@ -72,7 +74,7 @@ fn lowered_votes_are_named_while_nodes_are_missing() {
 
 #[test]
 fn a_record_is_read_as_it_was_written() {
-    let record = "expected=5 needed=3 lowered=yes node=1:2 tie-breaker=1 device=1:silent:30000 watchdog=5000";
+    let record = "expected=5 needed=3 lowered=yes node=1:2 tie-breaker=1 device=1:silent:30000 wait-for-all=yes watchdog=5000";
     assert_eq!(Counting::of_record(&format!("{record} later=1")).unwrap().record(), record);
     assert_eq!(Counting::of_record("needed=many"), None);
     assert_eq!(Counting::usual(2).record_for(&cluster(true, &["", ""])), None);

@@ -108,9 +108,12 @@ impl Votes {
         if !self.suffice(&members) {
             return (!members.is_empty()).then_some(VoteTrouble::TooFew(tally));
         }
+        // The quorum is lost before a node can record that the device has stopped voting.
+        let is_doubtful = tally.device == Some(DeviceState::Unknown)
+            || (tally.device == Some(DeviceState::Voting) && !self.counting.waits_despite_device);
         match self.counting.device {
             // With the device's vote there would be quorum, so it hasn't given any.
-            Some(device) if tally.device == Some(DeviceState::Unknown) && tally.present - device.votes < tally.needed => {
+            Some(device) if is_doubtful && tally.present - device.votes < tally.needed => {
                 tally.present -= device.votes;
                 tally.without_device = members.iter().map(|voter| voter.name.clone()).collect();
                 Some(VoteTrouble::TooFew(tally))
