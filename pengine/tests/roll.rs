@@ -75,6 +75,7 @@ fn the_trial_is_the_only_move_of_a_service() {
     let site = Site::new("primitive web Dummy meta resource-stickiness=100");
     let output = site.roll("");
     assert!(output.contains("web moves to bob before the next node is patched") && output.ends_with("exit 0\n"), "{output}");
+    assert!(!output.contains("is away: web moves"), "{output}");
     assert!(output.find("bob: moving web here").unwrap() < output.find("Node 2 of 3").unwrap(), "{output}");
     assert_eq!((site.node_of_web().as_str(), site.has_leftovers()), ("bob", false));
     assert_eq!(site.cluster.text("history --actions --output-as=json").matches(r#""stop""#).count(), 1);

@@ -70,7 +70,7 @@ pub mod outcome {
 /// Plans for taking one node after the other out of service.
 pub mod roll {
     pub use crate::analysis::audit::roll::{
-        Lack, LackKind, Obstacle, Proof, Request, Survey, TrialMove, Turn, expected_trial, plan, proof,
+        Lack, LackKind, Obstacle, Proof, Request, Survey, TrialMove, Turn, plan, proof, with_trial,
     };
 }
 

@@ -31,7 +31,7 @@ impl fmt::Display for TrialMove {
         let Self { resource, node, extra_downtime, .. } = self;
         write!(out, "To prove that {node} still works, {resource} moves to {node} before the next node is patched. ")?;
         if extra_downtime.is_empty() {
-            return write!(out, "That adds no downtime, because it stays there until the roll ends.");
+            return write!(out, "It stays there until the roll ends, so the roll's total downtime doesn't grow.");
         }
         let services = Vec::from_iter(extra_downtime.iter().map(String::as_str));
         write!(out, "That interrupts {}, which the roll would not need otherwise.", listed(&services))
@@ -73,6 +73,8 @@ impl Turn {
             (!self.outcome.effects.is_empty()).then(|| format!("While {node} is away: {}", self.outcome.to_text(Tense::Future))),
         );
         lines.extend(self.on_return.iter().map(|outcome| format!("When {node} is back: {}", outcome.to_text(Tense::Future))));
+        lines.extend(self.trial.iter().map(TrialMove::to_string));
+        lines.extend(self.on_release.iter().map(|outcome| format!("When the roll ends: {}", outcome.to_text(Tense::Future))));
         let mut longest = Vec::from_iter(&self.interruptions);
         longest.sort_by_key(|interruption| Reverse(interruption.duration_ms));
         let times = longest.iter().filter_map(|at| Some(format!("{} is {}", at.resource, at.to_text()?))).take(TIMES);

@@ -184,9 +184,9 @@ impl RollArgs {
         }
         targets.retain(|target| self.nodes.is_empty() || self.nodes.iter().any(|name| target.name.eq_ignore_ascii_case(name)));
         let (rest, leniency) = (site.patience.rest(&site.steering)?, self.leniency(site, Leniency::default())?);
-        let turns = site.plan(&rest, &targets, false, &leniency);
+        let turns = site.whole_plan(&rest, &targets, false, &leniency);
         site.check(&rest, &[], &turns, &leniency)?;
-        print_line(&text::plan(&turns, leniency.expected_trial(&rest, &turns).as_ref()))?;
+        print_line(&text::plan(&turns))?;
         print_line(
             "This machine is no node of that cluster, so the machines and their votes were not checked. Nothing was changed (dry run).",
         )
@@ -207,11 +207,11 @@ impl RollArgs {
         targets.retain(|target| named.is_empty() || named.iter().any(|named| named.name == target.name));
         site.require_rights(&targets)?;
         let rest = site.patience.rest(&site.steering)?;
-        let turns = site.plan(&rest, &targets, task.reboots, &leniency);
+        let turns = site.whole_plan(&rest, &targets, task.reboots, &leniency);
         site.check(&rest, &targets, &turns, &leniency)
             .map_err(|error| incomplete(format_args!("nothing was changed, because {}", error.message)))?;
         targets.iter().try_for_each(|target| command::require_program(target.member(), &task.command))?;
-        print_line(&text::plan(&turns, leniency.expected_trial(&rest, &turns).as_ref()))?;
+        print_line(&text::plan(&turns))?;
         let (first, left) = (leniency.survey(&rest), turns.into_iter().map(|turn| turn.node).collect());
         Ok(Record {
             task,

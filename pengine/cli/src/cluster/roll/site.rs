@@ -4,7 +4,7 @@ use pengine::audit::Premises;
 use pengine::cib::edit::pairs_named;
 use pengine::cib::{ElementRef, is_true};
 use pengine::history::ActionLog;
-use pengine::roll::{Proof, Request, Survey, TrialMove, Turn, expected_trial, plan, proof};
+use pengine::roll::{Proof, Request, Survey, Turn, plan, proof, with_trial};
 use pengine::{Cib, base_name};
 use pengine_control::NodeStatus;
 use pengine_controller::verdict::IssueKind;
@@ -71,12 +71,6 @@ impl Leniency {
         Survey::of(&rest.cib, &rest.settings, &self.premises())
     }
 
-    /// The move that a roll with these turns is expected to make, to prove that a patched node works.
-    pub(super) fn expected_trial(&self, rest: &Rest, turns: &[Turn]) -> Option<TrialMove> {
-        let request = Request { nodes: &[], last: None, premises: &self.premises(), measurements: &[] };
-        if self.skips_trial { None } else { expected_trial(&rest.cib, &rest.settings, request, turns) }
-    }
-
     /// How a patched node can prove that it works, while these nodes are left.
     pub(super) fn proof(&self, rest: &Rest, node: &str, left: &[String]) -> Proof {
         proof(&rest.cib, &rest.settings, Request { nodes: left, last: None, premises: &self.premises(), measurements: &[] }, node)
@@ -130,12 +124,34 @@ impl Site<'_> {
         action_log(self.socket, since)
     }
 
-    /// The turns of some nodes. The one that runs the roll comes last if it reboots, so that the user can watch all others.
+    /// The turns of some nodes.
     pub(super) fn plan(&self, rest: &Rest, targets: &[Target], reboots: bool, leniency: &Leniency) -> Vec<Turn> {
+        self.with_request(rest, targets, reboots, leniency, |request| plan(&rest.cib, &rest.settings, request))
+    }
+
+    /// The turns of a whole roll, with the move that proves that a patched node works.
+    pub(super) fn whole_plan(&self, rest: &Rest, targets: &[Target], reboots: bool, leniency: &Leniency) -> Vec<Turn> {
+        self.with_request(rest, targets, reboots, leniency, |request| {
+            let turns = plan(&rest.cib, &rest.settings, request);
+            // A roll that is refused never makes its trial, and the obstacles are to be those of the cluster as it is.
+            let is_refused = turns.iter().any(|turn| !turn.obstacles.is_empty());
+            if leniency.skips_trial || is_refused { turns } else { with_trial(&rest.cib, &rest.settings, request, turns) }
+        })
+    }
+
+    /// The node that runs the roll comes last if it reboots, so that the user can watch all others.
+    fn with_request(
+        &self,
+        rest: &Rest,
+        targets: &[Target],
+        reboots: bool,
+        leniency: &Leniency,
+        planner: impl FnOnce(Request<'_>) -> Vec<Turn>,
+    ) -> Vec<Turn> {
         let nodes: Vec<String> = targets.iter().map(|target| target.name.clone()).collect();
         let last = targets.iter().find(|target| reboots && target.is_here()).map(|target| target.name.as_str());
         let (premises, measurements) = (&leniency.premises(), &self.log(rest.settings.now).measurements());
-        plan(&rest.cib, &rest.settings, Request { nodes: &nodes, last, premises, measurements })
+        planner(Request { nodes: &nodes, last, premises, measurements })
     }
 
     /// Fails unless the roll is root on these machines and on this one. One that can't be reached may only be rebooting.

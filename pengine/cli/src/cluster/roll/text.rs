@@ -2,7 +2,7 @@
 
 use pengine::outcome::{Outcome, Tense};
 use pengine::report::fold_long_lines;
-use pengine::roll::{TrialMove, Turn};
+use pengine::roll::Turn;
 use pengine::shell_word;
 use pengine_control::NodeStatus;
 
@@ -18,10 +18,9 @@ impl Task {
     }
 }
 
-pub(super) fn plan(turns: &[Turn], trial: Option<&TrialMove>) -> String {
+pub(super) fn plan(turns: &[Turn]) -> String {
     let lines = turns.iter().zip(1..).flat_map(|(turn, number)| {
-        let mut effects = turn.effect_texts();
-        effects.extend(trial.filter(|trial| trial.node == turn.node).map(TrialMove::to_string));
+        let effects = turn.effect_texts();
         [format!("\n  {number}. {}", turn.node)].into_iter().chain(effects.into_iter().map(|effect| format!("\n       {effect}")))
     });
     fold_long_lines(&format!("The nodes take their turns in this order:{}", lines.collect::<String>()))

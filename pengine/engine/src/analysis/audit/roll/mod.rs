@@ -13,7 +13,7 @@ use crate::analysis::outcome::Outcome;
 use crate::cib::Cib;
 use crate::model::Settings;
 
-pub use proof::{Proof, TrialMove, expected_trial, proof};
+pub use proof::{Proof, TrialMove, proof, with_trial};
 pub use survey::{Lack, LackKind, Survey};
 use trial::{State, Trials};
 
@@ -46,6 +46,10 @@ pub struct Turn {
     pub outcome: Outcome,
     /// What the end of the standby comes to, if that interrupts a service again.
     pub on_return: Option<Outcome>,
+    /// The move that then proves that the node works. Only [`with_trial`] looks for it.
+    pub trial: Option<TrialMove>,
+    /// In the last turn, what the release of that resource comes to, if that interrupts a service again.
+    pub on_release: Option<Outcome>,
     /// The reasons not to do it.
     pub obstacles: Vec<Obstacle>,
 }
@@ -65,17 +69,22 @@ pub enum Obstacle {
 #[must_use]
 pub fn plan(cib: &Cib, settings: &Settings, request: Request<'_>) -> Vec<Turn> {
     let (mut trials, state) = Trials::begin(cib, settings, request);
-    let nodes: Vec<&str> = request.nodes.iter().map(String::as_str).collect();
+    turns_from(&mut trials, &state, request)
+}
+
+fn turns_from(trials: &mut Trials<'_>, state: &State, request: Request<'_>) -> Vec<Turn> {
     let searched = if state.survey.services.len() > MOST_SEARCHED_SERVICES { 1 } else { SEARCHED_NODES };
-    let (mut turns, mut state, mut left) = (Vec::new(), state, nodes);
+    let mut left: Vec<&str> = request.nodes.iter().map(String::as_str).collect();
+    let (mut turns, mut reached): (Vec<Turn>, Option<State>) = (Vec::new(), None);
     while left.len() > searched {
-        let Some(&next) = by_burden(&state, &left, request.last).first() else { break };
-        let turn;
-        (turn, state) = trials.take_turn(&state, next);
+        let before = reached.as_ref().unwrap_or(state);
+        let Some(&next) = by_burden(before, &left, request.last).first() else { break };
+        let (turn, after) = trials.take_turn(before, next);
         turns.push(turn);
+        reached = Some(after);
         left.retain(|&node| node != next);
     }
-    turns.extend(best_order(&mut trials, &state, &left, request.last));
+    turns.extend(best_order(trials, reached.as_ref().unwrap_or(state), &left, request.last));
     turns
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::super::services::service_of;
 use super::trial::{State, Trials};
-use super::{Request, Survey, Turn};
+use super::{Request, Survey, Turn, turns_from};
 use crate::analysis::careful::{Policy, decide};
 use crate::analysis::interruption::{Interruption, InterruptionKind};
 use crate::cib::{Cib, EditableCib, ElementId, ElementRef, Score};
@@ -97,20 +97,46 @@ pub fn proof(cib: &Cib, settings: &Settings, request: Request<'_>, node: &str) -
     choose(&mut trials, settings, &state, node, request.nodes)
 }
 
-/// The move that a roll with these turns will need for its proof, if any.
+/// The turns as they will be if the roll needs a move for its proof. That resource is then elsewhere in all later turns.
 #[must_use]
-pub fn expected_trial(cib: &Cib, settings: &Settings, request: Request<'_>, turns: &[Turn]) -> Option<TrialMove> {
+pub fn with_trial(cib: &Cib, settings: &Settings, request: Request<'_>, turns: Vec<Turn>) -> Vec<Turn> {
     let (mut trials, mut state) = Trials::begin(cib, settings, request);
     let order = Vec::from_iter(turns.iter().map(|turn| turn.node.clone()));
     for (at, node) in order.iter().enumerate().take(order.len().saturating_sub(1)) {
         state = trials.take_turn(&state, node).1;
-        match choose(&mut trials, settings, &state, node, &order[at + 1..]) {
-            Proof::Runs(_) => return None,
-            Proof::Move(trial) => return Some(trial),
+        let left = Request { nodes: &order[at + 1..], ..request };
+        match choose(&mut trials, settings, &state, node, left.nodes) {
+            Proof::Runs(_) => break,
+            Proof::Move(trial) => return continued(&mut trials, &state, turns[..=at].to_vec(), trial, left).unwrap_or(turns),
             Proof::Impossible => {}
         }
     }
-    None
+    turns
+}
+
+/// Adds a trial to the last of these turns, and then the turns of the nodes that are left.
+fn continued(
+    trials: &mut Trials<'_>,
+    before: &State,
+    mut turns: Vec<Turn>,
+    trial: TrialMove,
+    left: Request<'_>,
+) -> Option<Vec<Turn>> {
+    let moved = trials.edit(before, |cib| trial.begin(cib))?;
+    let mut state = if trial.ban.is_some() { trials.edit(&moved.state, TrialMove::lift_ban)?.state } else { moved.state };
+    let proving = turns.last_mut()?;
+    proving.interruptions.extend(moved.interruptions);
+    proving.trial = Some(trial);
+
+    for turn in turns_from(trials, &state, left) {
+        state = trials.take_turn(&state, &turn.node).1;
+        turns.push(turn);
+    }
+    let released = trials.edit(&state, TrialMove::release)?;
+    let last = turns.last_mut()?;
+    last.on_release = (!released.interruptions.is_empty()).then_some(released.outcome);
+    last.interruptions.extend(released.interruptions);
+    Some(turns)
 }
 
 /// A resource that could be moved.

@@ -187,8 +187,24 @@ fn a_trial_overcomes_a_preference_but_no_ban() {
 fn a_node_that_can_run_nothing_passes_the_trial_on() {
     let (cib, nodes) = (running(&format!("{WEB}location never web -inf: b\n")), &NODES.map(str::to_owned));
     let request = Request { nodes, last: None, premises: &Premises::default(), measurements: &[] };
-    let trial = expected_trial(&cib, &settings(), request, &plan(&cib, &settings(), request));
-    assert_eq!(trial.map(|trial| trial.node).as_deref(), Some("c"));
+    let turns = with_trial(&cib, &settings(), request, plan(&cib, &settings(), request));
+    assert_eq!(turns.into_iter().find_map(|turn| turn.trial).map(|trial| trial.node).as_deref(), Some("c"));
+}
+
+#[test]
+fn the_turns_after_a_trial_begin_where_it_has_left_the_resource() {
+    let announced = |resources: &str| {
+        let (cib, nodes) = (running(resources), &NODES.map(str::to_owned));
+        let request = Request { nodes, last: None, premises: &Premises::default(), measurements: &[] };
+        with_trial(&cib, &settings(), request, plan(&cib, &settings(), request))
+    };
+    let counts = |turns: &[Turn]| Vec::from_iter(turns.iter().map(|turn| turn.interruptions.len()));
+    let turns = announced(WEB);
+    assert!(turns[0].trial.is_some() && counts(&turns) == [1, 0, 0], "{turns:?}");
+    assert!(!turns[0].effect_texts().concat().contains("no resource is interrupted"));
+    let turns = announced(&WEB.replace("1:", "1000:"));
+    assert_eq!(counts(&turns), [1, 0, 1]);
+    assert!(turns[2].effect_texts().concat().contains("When the roll ends: web moves"), "{turns:?}");
 }
 
 #[test]

@@ -13,7 +13,7 @@ use crate::analysis::careful::{Policy, decide};
 use crate::analysis::interruption::{Interruption, InterruptionKind, interruptions_by};
 use crate::analysis::outcome::{self, Act, Outcome, Step};
 use crate::analysis::record::StatusSection;
-use crate::cib::Cib;
+use crate::cib::{Cib, EditableCib};
 use crate::model::{Cluster, ResourceId, Settings};
 use crate::schedule::{Configuration, Snapshot};
 
@@ -38,10 +38,10 @@ pub(super) struct State {
 }
 
 /// What a change leads to.
-struct Trial {
-    outcome: Outcome,
-    state: State,
-    interruptions: Vec<Interruption>,
+pub(super) struct Trial {
+    pub outcome: Outcome,
+    pub state: State,
+    pub interruptions: Vec<Interruption>,
     is_settled: bool,
 }
 
@@ -68,7 +68,8 @@ impl<'t> Trials<'t> {
         obstacles.extend((!away.is_settled || !back.is_settled).then_some(Obstacle::Unrest));
         let on_return = (!back.interruptions.is_empty()).then_some(back.outcome);
         let interruptions = [away.interruptions, back.interruptions].concat();
-        (Turn { node: node.to_owned(), outcome: away.outcome, on_return, interruptions, obstacles }, back.state)
+        let (node, outcome) = (node.to_owned(), away.outcome);
+        (Turn { node, interruptions, outcome, on_return, trial: None, on_release: None, obstacles }, back.state)
     }
 
     fn set_standby(&mut self, before: &State, node: &str, value: Option<&str>) -> Trial {
@@ -83,6 +84,17 @@ impl<'t> Trials<'t> {
         let Trial { state, interruptions, is_settled, .. } = self.follow(before, cib);
         self.configuration = own;
         is_settled.then_some((state.survey, interruptions))
+    }
+
+    /// Changes the configuration for all that follows.
+    pub fn edit(&mut self, before: &State, change: impl FnOnce(&mut EditableCib)) -> Option<Trial> {
+        let mut edited = EditableCib::parse(&before.cib.to_xml()).ok()?;
+        change(&mut edited);
+        let cib = Cib::parse(edited.to_xml()).ok()?;
+        self.configuration = Configuration::read(&cib, self.settings);
+        let mut trial = self.follow(before, cib);
+        hand_over_scores(before, &mut trial.state);
+        Some(trial)
     }
 
     fn follow(&mut self, before: &State, cib: Cib) -> Trial {
