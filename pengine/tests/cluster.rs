@@ -275,6 +275,7 @@ fn a_login_that_interferes_is_noticed() {
         machines.program("ssh", ssh);
         let (status, text) = machines.run(&["propagate"]);
         assert!(status == Some(102) && text.contains(words) && !machines.folder("bob/authkey").exists(), "{text}");
+        assert!(text.contains("can't run a command on bob") && !text.contains("&&"), "{text}");
     }
 }
 

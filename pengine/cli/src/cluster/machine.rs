@@ -58,11 +58,12 @@ impl Machine<'_> {
     }
 
     fn failure(&self, command: &str, reason: &str) -> CommandError {
+        let command = name_of(command);
         match self.address {
             Some(address) => {
-                CommandError::new(status::DISCONNECTED, format_args!("can't run '{command}' on {address} by ssh: {reason}"))
+                CommandError::new(status::DISCONNECTED, format_args!("can't run {command} on {address} by ssh: {reason}"))
             }
-            None => CommandError::new(status::CANNOT_WRITE, format_args!("can't run '{command}': {reason}")),
+            None => CommandError::new(status::CANNOT_WRITE, format_args!("can't run {command}: {reason}")),
         }
     }
 
@@ -95,6 +96,12 @@ impl Machine<'_> {
         };
         Ok(Output { stdout, ..output })
     }
+}
+
+/// How an error names a command. Only one that a user could have typed helps; a script would bury the reason.
+fn name_of(command: &str) -> String {
+    let is_script = command.starts_with("sh -s") || command.contains(['\n', ';', '&', '|', '$', '<', '>']);
+    if is_script { "a command".to_owned() } else { format!("'{command}'") }
 }
 
 fn framed(output: &[u8]) -> Option<&[u8]> {
