@@ -10,6 +10,8 @@ REMOVE_DEVICE = "pengine cluster remove-quorum-device"
 CHANGE_KEY = "pengine cluster change-key"
 STATE = """find /etc/corosync /etc/systemd/system -type f -exec sha256sum {} + -o -print | sort | sha256sum
 pidof corosync corosync-qdevice corosync-qnetd pengined || true"""
+# With the quotes, the dress adds no second link to the addresses.
+MISTYPED = "pengine 'cluster'"
 KEY = "sha256sum /etc/corosync/authkey"
 MACHINES = [*ALL, "judge"]
 
@@ -41,6 +43,9 @@ def create(site):
     site.run("bob", "echo PENGINED_OPTIONS=--standalone >/etc/default/pengined; systemctl --quiet enable pacemaker")
     refused(site, CREATE, "--standalone on bob", "Pacemaker runs on bob")
     site.run("bob", "echo PENGINED_OPTIONS= >/etc/default/pengined; systemctl --quiet disable pacemaker")
+    swapped = "pengine cluster create alice=192.0.2.2 bob=192.0.2.1"
+    refused(site, f"{swapped} --dry-run", "alice doesn't have the address 192.0.2.2")
+    refused(site, f"{MISTYPED} create alice=192.0.2.1,198.51.100.1 bob=192.0.2.2,198.51.100.22", "bob doesn't have")
     carry_out(site, CREATE, "Wrote", "start at boot")
     refused(site, "pengine cluster create --name other alice=192.0.2.1 carol=192.0.2.3", "a different cluster")
     follow(site, "Add fencing", "Run a web service")
@@ -86,6 +91,10 @@ def add(site):
     site.run("bob", "echo '# a remark' >>/etc/corosync/corosync.conf")
     refused(site, ADD, "corosync.conf on bob differs")
     site.run("alice", "pengine cluster propagate --reload")
+    site.run("carol", "ip address del 198.51.100.3/24 dev host0")
+    if not site.dress.is_plain:
+        refused(site, f"{ADD} --dry-run", "carol doesn't have the address 198.51.100.3")
+    site.run("carol", "ip address replace 198.51.100.3/24 dev host0")
     carry_out(site, ADD, "Wrote", "start at boot")
     expect_votes(site, ALL, 4, 3)
     site.run("carol", REMOVE_DEVICE)

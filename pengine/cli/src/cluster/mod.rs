@@ -1,5 +1,6 @@
 //! `pengine cluster`: works on the machines of a cluster, by ssh.
 
+mod addresses;
 mod backup;
 pub(super) mod converted;
 mod corosync_check;
@@ -345,6 +346,11 @@ impl ClusterArgs {
         } else {
             check_links(&node, &nodes, member)?;
             configuration.add_node(&node);
+            // Files in another directory can be for another machine.
+            if self.machines.directory == Path::new(DIRECTORY) {
+                let here = Machine { address: None };
+                steps::refuse_if_any(addresses::problems(here, "this machine", &node, &configuration.nodes())?)?;
+            }
             let files = Files { configuration: configuration.to_string(), ..files };
             let mut folders = vec![self.machines.folder(None)];
             folders.extend(self.others(&nodes, &node));

@@ -49,7 +49,7 @@ impl NewCluster {
             node: node.clone(),
             is_here: node == own,
         }));
-        let key = check_and_choose_key(&hosts, &configuration)?;
+        let key = check_and_choose_key(&hosts, &self.nodes, &configuration)?;
         install(&Files { configuration, key }, &Vec::from_iter(hosts.iter().map(Host::folder)), is_dry_run)?;
         Daemons { hosts: &hosts, has_device: false, is_dry_run }.start_now_and_at_boot(&Steering::of(socket))?;
         if is_dry_run {
@@ -63,11 +63,12 @@ impl NewCluster {
 }
 
 /// Fails unless all hosts are free. The key of an interrupted call is kept, because corosync may already run with it.
-fn check_and_choose_key(hosts: &[Host], configuration: &str) -> Result<Vec<u8>, CommandError> {
+fn check_and_choose_key(hosts: &[Host], nodes: &[Node], configuration: &str) -> Result<Vec<u8>, CommandError> {
     let (mut obstacles, mut keys) = (Vec::new(), Vec::new());
     for (host, setup) in inspect(hosts)? {
+        obstacles.extend(host.address_problems(nodes)?);
         match host.configuration_in_use()? {
-            Some(text) if text != configuration => obstacles.push(host.belongs_to_another_cluster()),
+            Some(text) if text != configuration => obstacles.push(host.belongs_to_another_cluster(&setup)),
             Some(_) => {
                 keys.push(host.folder().read()?.key);
                 obstacles.extend(host.obstacles_to_start(&setup, true));

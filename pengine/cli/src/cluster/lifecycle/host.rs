@@ -9,7 +9,7 @@ use super::super::files::Folder;
 use super::super::machine::{Machine, Member};
 use super::super::setup::Setup;
 use super::super::steps::refuse_if_any;
-use super::super::{DIRECTORY, is_in_use};
+use super::super::{DIRECTORY, addresses, is_in_use};
 use crate::CommandError;
 use crate::corosync_conf::node::Node;
 
@@ -83,15 +83,22 @@ impl Host {
         found
     }
 
+    /// Why corosync would not work on this machine with a list of these nodes.
+    pub(super) fn address_problems(&self, all: &[Node]) -> Result<Vec<String>, CommandError> {
+        addresses::problems(self.machine(), &self.name, &self.node, all)
+    }
+
     /// Debian's packages have the names of their units.
     pub(super) fn lack_of(&self, unit: &str, setup: &Setup) -> Option<String> {
         (!setup.is_installed(unit)).then(|| format!("{unit} is not installed on {}. Install it there", self.name))
     }
 
-    pub(super) fn belongs_to_another_cluster(&self) -> String {
+    /// Names all that is in the way, so that the next attempt isn't refused for the rest.
+    pub(super) fn belongs_to_another_cluster(&self, setup: &Setup) -> String {
+        let state = if setup.text("saved-configuration").is_empty() { "" } else { " and /var/lib/pengine" };
         format!(
             "{DIRECTORY}/corosync.conf on {} already defines a different cluster. If you no longer need it, stop the cluster there, and \
-             move the file away",
+             move the file{state} away",
             self.name
         )
     }

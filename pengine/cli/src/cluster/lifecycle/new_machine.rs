@@ -90,10 +90,15 @@ fn obstacles_of(cluster: &RunningCluster, new: &Host) -> Result<Vec<String>, Com
         found.push(format!("the cluster has a remote node '{name}'. Choose another name"));
     }
     let own = Setup::of(HERE)?;
+    let mut nodes = cluster.configuration.nodes();
+    if !nodes.contains(&new.node) {
+        nodes.push(new.node.clone());
+    }
     for (_, setup) in inspect([new])? {
+        found.extend(new.address_problems(&nodes)?);
         let is_ours = |text: &str| Section::parse(text).is_ok_and(|theirs| theirs.is_of_same_cluster(&cluster.configuration));
         match new.configuration_in_use()? {
-            Some(text) if !is_ours(&text) => found.push(new.belongs_to_another_cluster()),
+            Some(text) if !is_ours(&text) => found.push(new.belongs_to_another_cluster(&setup)),
             Some(_) if !setup.is_stopped("pengined") && !is_beside(&setup, &own) => {
                 found.push(format!(
                     "pengined runs on {name}, but is cut off from this node. Repair the network, or stop it there"
