@@ -53,6 +53,17 @@ def create(site):
     await_service(site)
 
 
+def lose_link(site):
+    if site.dress.is_plain:
+        return
+    doctor = "(pengine cluster doctor || true)"
+    site.run("bob", "ip address del 198.51.100.2/24 dev host0")
+    site.wait_for("alice", f"{doctor} | grep 'link 1 between 198.51.100.1 and 198.51.100.2 is down'")
+    site.refused("alice", "pengine cluster doctor", "doesn't have the address 198.51.100.2")
+    site.run("bob", "ip address replace 198.51.100.2/24 dev host0")
+    site.wait_for("alice", f"! {doctor} | grep 198.51.100")
+
+
 def add_device(site):
     refused(site, ADD_DEVICE, "corosync-qdevice is not installed on bob", "corosync-qnetd is not installed")
     site.run("judge", f"{INSTALL} corosync-qnetd >/dev/null")
@@ -129,7 +140,7 @@ def steps(site):
     before = server(site, ALL)
     losses = "journalctl --unit corosync | grep -c non-primary || true"
     quorum_lost = site.run("alice", losses)
-    for step in [add_device, remove_device, change_key, add, replace]:
+    for step in [lose_link, add_device, remove_device, change_key, add, replace]:
         step(site)
         site.expect(server(site, ALL) == before and not site.fenced(), f"{step.__name__} disturbs the service")
         site.expect(site.run("alice", losses) == quorum_lost, f"{step.__name__} costs the quorum")

@@ -107,6 +107,22 @@ impl Setup {
         self.is_active(QUORUM_DEVICE_UNIT) && self.number("votes-of-device").is_some_and(|votes| votes > 0)
     }
 
+    /// A sentence for each link that is down between this node and one that it still reaches on another link.
+    pub(super) fn link_problems(&self) -> Vec<String> {
+        let mut problems = Vec::new();
+        for entry in self.text("links-down").split_whitespace() {
+            let [link, from, to] = Vec::from_iter(entry.split(','))[..] else { continue };
+            // Both ends get the same sentence, so that it is shown once.
+            problems.push(format!(
+                "corosync's link {link} between {} and {} is down, so it can't take over if another link fails. Check these addresses, \
+                 the network and the firewalls; 'corosync-cfgtool -n' shows the links",
+                from.min(to),
+                from.max(to)
+            ));
+        }
+        problems
+    }
+
     /// Why `pengined` must not manage this machine as a remote node (REMOTE-40).
     pub(super) fn remote_obstacle(&self) -> Option<&'static str> {
         let sbd = "sbd runs, and pengined doesn't support it on remote nodes. Disable it, and use a fence device";

@@ -64,6 +64,8 @@ echo "$votes" | sed -n 's/^Total votes: *\([0-9]*\).*/votes-total=\1/p; s/^Quoru
 echo "$votes" | sed -n 's/^ *[0-9][0-9]*  *\([0-9][0-9]*\) .*(local).*/votes-own=\1/p'
 echo "$votes" | sed -n 's/^Quorate: *Yes.*/quorate=yes/p'
 echo "members=$(corosync-cmapctl runtime.members | sed -n 's/^runtime[.]members[.]\([0-9]*\)[.]status .* joined$/\1/p' | sort -n | paste -sd ' ')"
+# Only the nodes that can be reached on some link are listed.
+echo "links-down=$(corosync-cfgtool -n | sed -n '/ connected/d; s/^ *LINK: \([0-9]\).*(\(.*\)->\(.*\)).* enabled.*/\1,\2,\3/p' | paste -sd ' ')"
 compared='\(ring[0-9]_addr\|token\|consensus\|crypto_cipher\|crypto_hash\|cluster_name\)'
 echo "corosync-written=$(sed -n "s/^[[:space:]]*${compared}[[:space:]]*:[[:space:]]*\([^[:space:]]*\).*/\1:\2/p" /etc/corosync/corosync.conf | paste -sd ' ')"
 echo "corosync-running=$(corosync-cmapctl | sed -n "s/^\(totem\|nodelist[.]node[.][0-9]*\)[.]$compared (.*) = /\2:/p" | paste -sd ' ')"

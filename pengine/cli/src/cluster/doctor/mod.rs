@@ -140,6 +140,7 @@ fn examine(member: Member<'_>, cib: &Cib, (manager, own): (Manager, &Setup)) -> 
     ];
     let mut problems: Vec<String> = conditions.iter().filter(|(holds, _)| *holds).map(|(_, text)| (*text).to_owned()).collect();
     problems.extend(running::problems(&setup, own));
+    problems.extend(running::address_problems(member, &setup)?);
     problems.extend(times::problems(&setup, cib, manager));
     problems.extend((!setup.is_active(manager.unit())).then(|| format!("{} doesn't run", manager.unit())));
     problems.extend(boot_problem(&setup, manager));

@@ -1,9 +1,32 @@
 //! Compares what a node really sees and runs with to its files, and to this machine.
 
+use std::path::Path;
+
+use super::super::files::Folder;
+use super::super::machine::Member;
 use super::super::setup::Setup;
+use super::super::{DIRECTORY, addresses, is_in_use};
+use crate::CommandError;
+use crate::corosync_conf::{Section, node};
+
+/// Compares a machine to the entry that its corosync.conf has for it.
+pub(super) fn address_problems(member: Member<'_>, setup: &Setup) -> Result<Vec<String>, CommandError> {
+    let folder = Folder { address: member.machine.address, directory: Path::new(DIRECTORY) };
+    let text = folder.current_configuration()?.filter(|text| is_in_use(text));
+    let Some(configuration) = text.and_then(|text| Section::parse(&text).ok()) else { return Ok(Vec::new()) };
+    let nodes = configuration.nodes();
+    let by_id = nodes.iter().find(|node| configuration.id_of(&node.name) == Some(setup.text("node-id")));
+    match by_id.or_else(|| node::of_host(&nodes, member.name)) {
+        Some(node) => {
+            let found = addresses::problems(member.machine, "this node", node, &nodes)?;
+            Ok(found.into_iter().map(|problem| format!("corosync can't work as configured: {problem}")).collect())
+        }
+        None => Ok(Vec::new()),
+    }
+}
 
 pub(super) fn problems(setup: &Setup, own: &Setup) -> Vec<String> {
-    let mut problems = Vec::new();
+    let mut problems = setup.link_problems();
     let [members, own_members] = [setup, own].map(|setup| setup.text("members"));
     if members != own_members && !members.is_empty() && !own_members.is_empty() {
         problems.push(format!(
@@ -37,6 +60,7 @@ mod tests {
         let found = |other: &str| problems(&Setup::parse(&format!("{own}{other}")), &Setup::parse(own)).concat();
         assert_eq!(found("") + &found("members=\ncorosync-running="), "");
         assert!(found("members=3").contains("split"));
+        assert!(found("links-down=1,192.0.2.2,192.0.2.1").contains("link 1 between 192.0.2.1 and 192.0.2.2 is down"));
         assert!(found("corosync-written=token:5000").contains("token:5000"));
         assert!(found("pengined-program=/usr/sbin/pengined (deleted)").contains("restart-daemon"));
     }

@@ -1,6 +1,8 @@
 //! Starts corosync, the quorum device and `pengined` on some machines, and waits for each.
 
-use std::time::Duration;
+use std::collections::BTreeSet;
+use std::thread::sleep;
+use std::time::{Duration, Instant};
 
 use super::super::patience::{Patience, Progress};
 use super::super::setup::Setup;
@@ -9,9 +11,12 @@ use super::super::units::QUORUM_DEVICE_UNIT;
 use super::host::{HERE, Host, names};
 use crate::CommandError;
 use crate::live::steering::Steering;
+use crate::output::print_warning;
 
 /// How long a daemon may take to find its peers.
 pub(super) const PATIENCE: Patience = Patience(Duration::from_secs(120));
+/// How long after the first link to a node the others may come up.
+const TIME_FOR_LINKS: Duration = Duration::from_secs(5);
 
 /// The steps that bring some hosts into the cluster of this machine.
 #[derive(Debug, Clone, Copy)]
@@ -70,8 +75,27 @@ impl Daemons<'_> {
         }
         act(self.is_dry_run, format_args!("start pengined on {}", names(self.hosts)), || {
             self.on_each("systemctl start pengined")?;
-            PATIENCE.wait(|| self.presence(steering))
+            PATIENCE.wait(|| self.presence(steering))?;
+            self.warn_of_links()
         })
+    }
+
+    /// One link is enough to join, so nothing else would show that a firewall blocks another.
+    fn warn_of_links(self) -> Result<(), CommandError> {
+        let began = Instant::now();
+        loop {
+            let mut problems = BTreeSet::new();
+            for host in self.hosts {
+                problems.extend(Setup::of(host.machine())?.link_problems());
+            }
+            if problems.is_empty() || began.elapsed() > TIME_FOR_LINKS {
+                for problem in problems {
+                    print_warning(problem);
+                }
+                return Ok(());
+            }
+            sleep(TIME_FOR_LINKS / 5);
+        }
     }
 
     fn presence(self, steering: &Steering) -> Result<Progress<()>, CommandError> {
