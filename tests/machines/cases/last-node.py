@@ -5,6 +5,7 @@ from web_cluster import ALL, BOTH, PAGE, await_service, boot, commands, expect_v
 [GO_ON] = commands("Go on alone", "last-node")
 [RETURN] = commands("Return to normal", "last-node")
 NO_QUORUM = "pengine status | grep 'no quorum'"
+REMINDER = "(pengine status || true) | grep return-to-normal"
 
 
 def typed(answer):
@@ -48,8 +49,13 @@ def without_device(site):
     follow(site, "Add a quorum device")
     site.run("judge", "systemctl stop corosync-qnetd")
     go_on_without_fencing(site, "bob")
+    come_back(site, "bob")
+    site.refused("alice", RETURN, "all nodes are online", "can't connect to the quorum device's server")
     site.run("judge", "systemctl start corosync-qnetd")
-    return_to_normal(site, BOTH, (3, 2))
+    site.run("alice", RETURN)
+    expect_votes(site, BOTH, 3, 2)
+    site.wait_for("alice", f"! {REMINDER}")
+    await_service(site)
     site.run("alice", "pengine cluster remove-quorum-device")
 
 
@@ -70,6 +76,7 @@ def go_on_without_fencing(site, *lost):
     site.interrupt("alice", f"{GO_ON} --yes", "Step: fence")
     said = site.run("alice", f"{GO_ON} --yes")
     site.expect(all(f"{name} could not be fenced" in said for name in lost), "the confirmation isn't used")
+    site.wait_for("alice", REMINDER)
     site.run("alice", f"{PAGE}; install /shared/fence_note /usr/sbin; pengine resource cleanup")
 
 

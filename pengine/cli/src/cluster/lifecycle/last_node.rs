@@ -21,7 +21,9 @@ use super::super::steps::{act, refuse_if_any};
 use super::super::units::QUORUM_DEVICE_UNIT;
 use super::daemons::{Daemons, PATIENCE};
 use super::host::{HERE, Host, inspect, is_host_key_refused, names};
+use super::quorum_device;
 use super::running::RunningCluster;
+use crate::output::print_warning;
 use crate::question::require_typed_yes;
 use crate::{CommandError, real_now, status};
 
@@ -41,9 +43,14 @@ pub(super) fn go_on_alone(cluster: &RunningCluster, is_confirmed: bool) -> Resul
         return if absent.is_empty() { Ok(()) } else { advise(cluster) };
     }
     let others = names(absent.iter().copied());
+    let must_ask = !is_confirmed && !cluster.is_dry_run;
+    // This comes first, because the check below waits for machines that are off.
+    if must_ask {
+        require_terminal(&others)?;
+    }
     print_line(&format!("Checking that there is no answer from {others}"))?;
     refuse_if_any(running_machines(&absent)?)?;
-    if !is_confirmed && !cluster.is_dry_run {
+    if must_ask {
         confirm(&others)?;
     }
     act(cluster.is_dry_run, format_args!("give the cluster quorum without {others}"), gain_quorum)?;
@@ -96,14 +103,18 @@ fn answers(address: &str) -> Result<bool, CommandError> {
     Ok(output.status.code() != Some(SSH_FAILED) || is_host_key_refused(&errors) || errors.contains("Permission denied ("))
 }
 
-fn confirm(others: &str) -> Result<(), CommandError> {
-    if !io::stdin().is_terminal() {
-        let problem = format_args!(
-            "nothing was changed, because there is no terminal to ask for confirmation. Add --yes if you have made sure that the power of \
-             {others} is off"
-        );
-        return Err(CommandError::new(status::USAGE, problem));
+fn require_terminal(others: &str) -> Result<(), CommandError> {
+    if io::stdin().is_terminal() {
+        return Ok(());
     }
+    let problem = format_args!(
+        "nothing was changed, because there is no terminal to ask for confirmation. Add --yes if you have made sure that the power of \
+         {others} is off"
+    );
+    Err(CommandError::new(status::USAGE, problem))
+}
+
+fn confirm(others: &str) -> Result<(), CommandError> {
     require_typed_yes(&format!(
         "The cluster will go on without {others}, and start what ran there.\n\
          If a machine is only unreachable, its resources will run on two nodes at once, which can destroy their data.\n\
@@ -199,7 +210,30 @@ pub(super) fn return_to_normal(cluster: &RunningCluster) -> Result<(), CommandEr
     if cluster.configuration.has_device() {
         let daemons = cluster.daemons(&cluster.hosts);
         daemons.start_device()?;
+        require_server(cluster)?;
         daemons.await_device()?;
     }
     cluster.conclude("All nodes are online, and quorum needs the usual votes again")
+}
+
+/// Fails if the wait for the device's vote would be in vain. That is no reason to refuse earlier: all nodes together need no device.
+fn require_server(cluster: &RunningCluster) -> Result<(), CommandError> {
+    let Some(server) = cluster.configuration.device_host() else { return Ok(()) };
+    let cut_off = quorum_device::cut_off_from(cluster, server)?;
+    if cut_off.is_empty() {
+        return Ok(());
+    }
+    let problem = format!(
+        "{} can't connect to the quorum device's server {server} (TCP port {}), so the loss of a node may cost the quorum",
+        names(cut_off),
+        cluster.configuration.device_port()
+    );
+    if cluster.is_dry_run {
+        print_warning(problem);
+        return Ok(());
+    }
+    Err(incomplete(format_args!(
+        "all nodes are online, and quorum needs the usual votes again. But {problem}.\nStart corosync-qnetd there, and open the port; \
+         the nodes then connect by themselves. If the server is lost for good, run 'pengine cluster remove-quorum-device'"
+    )))
 }

@@ -136,12 +136,19 @@ fn server_obstacles(cluster: &RunningCluster, address: &str, setup: &Setup, name
 /// A sentence for each node that can't connect to the server.
 fn closed_ports(cluster: &RunningCluster, address: &str) -> Result<Vec<String>, CommandError> {
     let port = cluster.configuration.device_port();
+    let sentence = |host: &Host| format!("{} can't connect to TCP port {port} of {address}. Open it in the firewalls", host.name);
+    Ok(cut_off_from(cluster, address)?.into_iter().map(sentence).collect())
+}
+
+/// The nodes that can't connect to the server.
+pub(super) fn cut_off_from<'a>(cluster: &'a RunningCluster, address: &str) -> Result<Vec<&'a Host>, CommandError> {
+    let port = cluster.configuration.device_port();
     // Under sshd, bash would read .bashrc, which may print something.
     let connect = format!(r#"timeout 10 bash --norc -c ': <"/dev/tcp/$0/{port}"' {} || echo closed"#, quote(address));
     let mut found = Vec::new();
     for host in &cluster.hosts {
         if !host.machine().text(&connect)?.is_empty() {
-            found.push(format!("{} can't connect to TCP port {port} of {address}. Open it in the firewalls", host.name));
+            found.push(host);
         }
     }
     Ok(found)
