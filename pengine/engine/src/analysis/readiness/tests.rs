@@ -3,6 +3,7 @@ use crate::analysis::audit::situation::Situation;
 use crate::analysis::audit::{Premises, audit};
 use crate::analysis::record::{OWN_ORIGIN, StatusSection};
 use crate::analysis::redundancy::{Fitness, Redundancy};
+use crate::cib::ElementRef;
 use crate::crm_language::{parse, put_nodes_online};
 
 const SITE: &str =
@@ -124,9 +125,8 @@ fn a_mere_partner_hides_no_path() {
 fn a_failed_probe_counts_where_the_resource_may_run() {
     let found = |constraint: &str| {
         let mut cib = cluster(&format!("primitive p Dummy\nlocation home p 10: a\n{constraint}"));
-        let mut entries = cib.section("status").unwrap().descendants();
-        let probe =
-            entries.find(|entry| entry.name() == "lrm_rsc_op" && entry.attr("rc-code") == Some("7")).unwrap().element_id();
+        let is_probe = |entry: &ElementRef<'_>| entry.name() == "lrm_rsc_op" && entry.attr("rc-code") == Some("7");
+        let probe = cib.section("status").unwrap().descendants().find(is_probe).unwrap().element_id();
         cib.tree_mut().set(probe, "rc-code", "5");
         let settings = Settings::default();
         let unready = Unready::after_failed_probes(&Snapshot::read(&cib, &settings).schedule().run);
