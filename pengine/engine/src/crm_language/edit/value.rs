@@ -157,11 +157,12 @@ fn xml_attribute<'p>(cib: &EditableCib, path: &ValuePath<'p>) -> Result<Option<(
     let element = cib.element(path.element);
     let id = || element.id().unwrap_or_default().to_owned();
     let check = |target: ElementRef<'_>, name: &'p str| {
-        let known: Vec<&str> =
+        let mut known: Vec<&str> =
             attributes_of(target.name()).into_iter().flatten().filter(|known| !matches!(*known, "id" | "id-ref")).collect();
         if known.contains(&name) {
             Ok(Some((target.element_id(), name)))
         } else {
+            known.extend(HealthCheck::ALL.map(HealthCheck::setting).into_iter().filter(|_| target.name() == "op"));
             Err(EditError::UnknownAttribute { id: id(), name: name.to_owned(), known })
         }
     };
