@@ -153,11 +153,17 @@ pub(super) fn run(args: &HistoryArgs, socket: &SocketArg) -> Result<u8, CommandE
     }
     let since = args.since.as_deref().map(time::parse).transpose()?;
     let until = args.until.as_deref().map(time::parse).transpose()?;
+    if since.zip(until).is_some_and(|(since, until)| until < since) {
+        return Err(CommandError::new(status::USAGE, "the time of --until is before that of --since"));
+    }
     let path = args.common.dir.as_deref().or(args.report.as_deref());
     let mut selection = Selection::default();
     (selection.resource, selection.node) = (args.resource.as_deref(), args.node.as_deref());
     if let Some(record) = record_to_show(args, socket)? {
         let (query, format) = (Query { since, until, selection }, args.common.output_as);
+        if args.incidents || args.changes || args.downtime {
+            record.check_names(selection, || inputs::present(None, socket))?;
+        }
         if args.downtime {
             record.show_downtime(query, format)?;
         } else {

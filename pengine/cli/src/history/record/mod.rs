@@ -8,8 +8,10 @@ mod text;
 
 use std::io::{self, IsTerminal};
 
+use pengine::Cib;
+use pengine::cib::ElementRef;
 use pengine::history::Selection;
-use pengine_control::{Evidence, RecordEntry, Recorded};
+use pengine_control::{Evidence, RecordEntry, Recorded, exit_status};
 use pengine_controller::verdict::evidence_on_some;
 use serde::Serialize;
 
@@ -53,6 +55,22 @@ impl Record {
     pub(super) fn of(entries: Vec<RecordEntry>) -> Option<Self> {
         let first = entries.iter().find(|entry| matches!(entry.what, Recorded::Beginning | Recorded::Dropped { topic: None }))?;
         Some(Self { began: first.time, entries })
+    }
+
+    /// Refuses a name that neither the record nor the present CIB has. A mistyped one would get a report without any outage.
+    pub(super) fn check_names(&self, selection: Selection<'_>, present: impl Fn() -> Option<Cib>) -> Result<(), CommandError> {
+        let (mut of_resource, mut of_node) = (Query::default(), Query::default());
+        (of_resource.selection.resource, of_node.selection.node) = (selection.resource, selection.node);
+        for (kind, name, query) in [("resource", selection.resource, of_resource), ("node", selection.node, of_node)] {
+            let Some(name) = name else { continue };
+            let is_named = |element: ElementRef<'_>| element.attr(if kind == "node" { "uname" } else { "id" }) == Some(name);
+            let is_recorded = events::of(&self.entries).iter().any(|event| event.is_wanted(query));
+            if !is_recorded && present().is_some_and(|cib| !cib.root().descendants().any(is_named)) {
+                let problem = format_args!("there is no {kind} '{name}', and the record has none of that name");
+                return Err(CommandError::new(exit_status::NO_SUCH, problem));
+            }
+        }
+        Ok(())
     }
 
     /// Lists the events of the wanted kinds.

@@ -38,7 +38,8 @@ fn each_incident_and_change_is_one_line_with_its_outages() {
     let record = record();
     let lines: Vec<String> = events::of(&record.entries).into_iter().map(|event| event.text).collect();
     let expected = [
-        "Incident: elm was lost. The fencing of elm failed, 2 times. web was back on ash after 17 min 2 s.",
+        "Incident: elm was lost. The fencing of elm failed, 2 times. web was back on ash after 17 min 2 s. Clients also waited until the \
+         loss was noticed.",
         "Change 3: ann (on oak, with pengine) changed node oak (standby=on). web was back on ash after 2 s.",
         "Interruption: web was back on ash after 3 s.",
         "Change 6: ann (on oak, with pengine) changed node oak (without standby). web is still down.",
@@ -62,4 +63,16 @@ fn downtime_counts_only_the_part_of_an_outage_that_lies_in_the_period() {
 fn a_period_that_the_record_does_not_cover_is_named() {
     let gaps = |since| record().gaps(Query { since: Some(since), ..Query::default() }).len();
     assert_eq!([gaps(99), gaps(100)], [1, 0]);
+}
+
+#[test]
+fn a_name_that_neither_the_record_nor_the_cluster_has_is_refused() {
+    let present =
+        || pengine::Cib::parse("<cib><configuration><resources><primitive id='db'/></resources></configuration></cib>").ok();
+    let is_known = |resource| {
+        let mut query = Query::default();
+        query.selection.resource = Some(resource);
+        record().check_names(query.selection, present).is_ok()
+    };
+    assert_eq!(["web", "site", "db", "wbe"].map(is_known), [true, true, true, false]);
 }

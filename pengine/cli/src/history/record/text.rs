@@ -32,6 +32,10 @@ pub(super) fn of(event: &Event<'_>) -> String {
         sentences.push(format!("The JSON output lists {} more.", counted.len() - MOST_CAUSES));
     }
     sentences.extend(outage_sentences(&event.outages));
+    let has_lost_node = event.causes.iter().any(|cause| matches!(cause.what, Recorded::NodeLost { .. }));
+    if has_lost_node && event.outages.iter().any(|outage| outage.recorded.length_ms.is_some()) {
+        sentences.push("Clients also waited until the loss was noticed.".to_owned());
+    }
     sentences.join(" ")
 }
 
