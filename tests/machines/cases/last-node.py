@@ -40,6 +40,7 @@ def one_of_two(site):
     site.expect("could not be fenced" not in site.run("alice", typed("yes")), "the fence device isn't used")
     site.run("alice", f"{PAGE}; {GO_ON} | grep 'Nothing to do'")
     site.expect(site.fenced() == ["bob"], f"fenced: {site.fenced()}")
+    site.expect(site.run("alice", "cat /shared/fence-actions") == "off", "the fencing would switch bob on")
     site.refused("alice", RETURN, "bob can't be reached")
     return_to_normal(site, BOTH, (2, 1))
 

@@ -1,9 +1,11 @@
 //! What the commands that lead a whole cluster through several steps ask of the daemon.
 
+use std::time::{Duration, Instant};
+
 use pengine::cib::EditableCib;
 use pengine::crm_language::{LoadMode, LoadOptions, load};
 use pengine::{Cib, Settings};
-use pengine_control::{Change, ClusterStatus, Failure, Request, RequestOptions, TransitionState};
+use pengine_control::{Change, ClusterStatus, Failure, FenceAction, Request, RequestOptions, TransitionState};
 use pengine_controller::verdict::{Issue, Verdict};
 
 use super::super::socket::SocketArg;
@@ -56,6 +58,19 @@ impl Steering {
         let mut options = RequestOptions::default();
         options.lenient = true;
         self.0.send(&Request::Change { change, dry_run: false }, &options, None).map(drop)
+    }
+
+    /// Fences a node with `off`, whatever `fencing-action` says, and waits for the result. This needs no quorum (STON-37).
+    pub(crate) fn power_off(&self, node: &str, patience: Duration) -> Result<(), CommandError> {
+        let request = Request::Fence {
+            node: node.to_owned(),
+            action: FenceAction::Off,
+            enough_since: None,
+            timeout_s: None,
+            delay_s: 0,
+            client: "pengine".to_owned(),
+        };
+        self.0.send(&request, &RequestOptions::default(), Some(Instant::now() + patience)).map(drop)
     }
 
     /// Changes the configuration, without overwriting another change.

@@ -10,7 +10,6 @@ use std::{slice, thread};
 use pengine::Settings;
 use pengine::fencing::FenceSetup;
 use pengine_control::{Change, NodeChange};
-use pengine_controller::verdict::IssueKind;
 
 use super::super::machine::Machine;
 use super::super::patience::{Patience, Progress, incomplete};
@@ -27,7 +26,7 @@ use crate::output::print_warning;
 use crate::question::require_typed_yes;
 use crate::{CommandError, real_now, status};
 
-/// How long fence devices get, before the user's word counts instead.
+/// How long the fence devices of a node get, before the user's word counts instead.
 const TIME_FOR_FENCING: Duration = Duration::from_secs(60);
 /// How long the resources may take to start.
 const RECOVERY: Patience = Patience(Duration::from_secs(30 * 60));
@@ -53,10 +52,13 @@ pub(super) fn go_on_alone(cluster: &RunningCluster, is_confirmed: bool) -> Resul
     if must_ask {
         confirm(&others)?;
     }
-    act(cluster.is_dry_run, format_args!("give the cluster quorum without {others}"), gain_quorum)?;
-    act(cluster.is_dry_run, format_args!("fence {others}, or rely on your confirmation where fencing fails"), || {
-        let began = Instant::now();
-        PATIENCE.wait(|| settle(cluster, &absent, began.elapsed() > TIME_FOR_FENCING))
+    // With quorum, the cluster would fence them itself. Its reboot would switch them on, and they could form a majority of their own.
+    act(cluster.is_dry_run, format_args!("fence {others} with 'off', or rely on your confirmation where fencing fails"), || {
+        absent.iter().try_for_each(|host| keep_off(cluster, host))
+    })?;
+    act(cluster.is_dry_run, format_args!("give the cluster quorum without {others}"), || {
+        gain_quorum()?;
+        PATIENCE.wait(|| settle(cluster, &absent))
     })?;
     act(cluster.is_dry_run, "wait for the resources", || RECOVERY.rest(&cluster.steering).map(drop))?;
     cluster.conclude(&format!("The cluster goes on without {others}. 'pengine status' shows what runs"))?;
@@ -162,26 +164,30 @@ fn is_quorate(setup: &Setup) -> bool {
     setup.text("quorate") == "yes"
 }
 
-/// Confirms the lost nodes that can't be fenced. Fencing goes first, because it also protects a user who was wrong.
-fn settle(cluster: &RunningCluster, absent: &[&Host], is_overdue: bool) -> Result<Progress<()>, CommandError> {
+/// Fencing goes first, because it also protects a user who was wrong.
+fn keep_off(cluster: &RunningCluster, host: &Host) -> Result<(), CommandError> {
+    let fencing = FenceSetup::read(&cluster.cib, &Settings { now: real_now(), ..Settings::default() });
+    if !fencing.is_unfenceable(&host.name) && cluster.steering.power_off(&host.name, TIME_FOR_FENCING).is_ok() {
+        return Ok(());
+    }
+    if host.is_lost(&cluster.steering.status()?) { confirm_off(cluster, host) } else { Ok(()) }
+}
+
+fn confirm_off(cluster: &RunningCluster, Host { name, .. }: &Host) -> Result<(), CommandError> {
+    print_line(&format!("{name} could not be fenced, so it counts as off, as you have confirmed"))?;
+    cluster.steering.change(Change::Node { node: name.clone(), change: NodeChange::ConfirmOff })
+}
+
+/// Waits for the daemon's quorum. Only with that may it find that another node is lost, whose fencing has failed before.
+fn settle(cluster: &RunningCluster, absent: &[&Host]) -> Result<Progress<()>, CommandError> {
     let status = cluster.steering.status()?;
     if !status.have_quorum {
         return Ok(Err("the daemon has no quorum yet".to_owned()));
     }
-    let lost = Vec::from_iter(absent.iter().copied().filter(|host| host.is_lost(&status)));
-    if lost.is_empty() {
-        return Ok(Ok(()));
+    for host in absent.iter().filter(|host| host.is_lost(&status)) {
+        confirm_off(cluster, host)?;
     }
-    let fencing = FenceSetup::read(&cluster.steering.cib()?, &Settings { now: real_now(), ..Settings::default() });
-    let verdict = cluster.steering.verdict()?;
-    for Host { name, .. } in &lost {
-        let is_failure = |kind: &IssueKind| matches!(kind, IssueKind::FailedFencing { failure, .. } if failure.node == *name);
-        if is_overdue || fencing.is_unfenceable(name) || verdict.issues().iter().any(|issue| is_failure(&issue.what)) {
-            print_line(&format!("{name} could not be fenced, so it counts as off, as you have confirmed"))?;
-            cluster.steering.change(Change::Node { node: name.clone(), change: NodeChange::ConfirmOff })?;
-        }
-    }
-    Ok(Err(format!("the cluster is fencing {}", names(lost))))
+    Ok(Ok(()))
 }
 
 pub(super) fn return_to_normal(cluster: &RunningCluster) -> Result<(), CommandError> {
