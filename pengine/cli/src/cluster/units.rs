@@ -14,6 +14,9 @@ use super::setup::Setup;
 pub(super) const QUORUM_DEVICE_UNIT: &str = "corosync-qdevice";
 /// Once it is enabled, it starts and stops with corosync.
 pub(super) const SBD_UNIT: &str = "sbd";
+/// The command that lets the cluster start at boot.
+pub(super) const START_AT_BOOT: &str =
+    "systemctl enable corosync pengined && systemctl add-wants pengined.service corosync.service && sync";
 
 /// Enables the units that a restored configuration relies on.
 pub(super) fn enable_after_restore(member: Member<'_>, cib: &Cib) -> Result<(), CommandError> {

@@ -1,6 +1,6 @@
 //! The archive of a backup: a packed tar file with the common files, and one tar file for each node.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Read as _};
 use std::path::{Component, Path};
 
@@ -34,6 +34,7 @@ const FORMAT: (&str, &[u8]) = ("format", b"pengine backup 1\n");
 const CIB: &str = "cib.xml";
 const COROSYNC: &str = "corosync.conf";
 const KEY: &str = "authkey";
+const AT_BOOT: &str = "at-boot";
 
 /// All that a cluster needs on blank machines.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -43,12 +44,21 @@ pub(super) struct Archive {
     pub(super) corosync: Files,
     /// A tar file with the settings of each node.
     pub(super) nodes: BTreeMap<String, Vec<u8>>,
+    /// The nodes that start the cluster at boot.
+    pub(super) at_boot: BTreeSet<String>,
 }
 
 impl Archive {
     pub(super) fn to_bytes(&self, now: u64) -> io::Result<Vec<u8>> {
         let Files { configuration: corosync, key } = &self.corosync;
-        let common = [FORMAT, (CIB, self.configuration.as_bytes()), (COROSYNC, corosync.as_bytes()), (KEY, key)];
+        let at_boot = Vec::from_iter(self.at_boot.iter().map(String::as_str)).join("\n");
+        let common = [
+            FORMAT,
+            (CIB, self.configuration.as_bytes()),
+            (COROSYNC, corosync.as_bytes()),
+            (KEY, key),
+            (AT_BOOT, at_boot.as_bytes()),
+        ];
         let nodes = self.nodes.iter().map(|(name, settings)| (format!("nodes/{name}.tar"), &settings[..]));
         let mut archive = tar::Builder::new(BzEncoder::new(Vec::new(), Compression::default()));
         for (name, bytes) in common.into_iter().map(|(name, bytes)| (name.to_owned(), bytes)).chain(nodes) {
@@ -75,10 +85,11 @@ impl Archive {
         let text = |bytes| String::from_utf8(bytes).map_err(io::Error::other);
         let (configuration, corosync) = (text(take(CIB)?)?, Files { configuration: text(take(COROSYNC)?)?, key: take(KEY)? });
         Cib::parse(configuration.clone()).map_err(io::Error::other)?;
+        let at_boot = text(files.remove(AT_BOOT).unwrap_or_default())?.lines().map(str::to_owned).collect();
         let of_node = |(name, bytes): (String, _)| Some((name.strip_prefix("nodes/")?.strip_suffix(".tar")?.to_owned(), bytes));
         let nodes: BTreeMap<String, Vec<u8>> = files.into_iter().filter_map(of_node).collect();
         nodes.values().try_for_each(|settings| check_settings(settings))?;
-        Ok(Self { configuration, corosync, nodes })
+        Ok(Self { configuration, corosync, nodes, at_boot })
     }
 }
 
@@ -107,6 +118,7 @@ mod tests {
             configuration: "<cib validate-with='none'><configuration/></cib>".to_owned(),
             corosync: Files { configuration: "totem {}".to_owned(), key: vec![7; 256] },
             nodes: BTreeMap::from([("alice".to_owned(), settings.into_inner().unwrap())]),
+            at_boot: BTreeSet::from(["alice".to_owned()]),
         }
     }
 

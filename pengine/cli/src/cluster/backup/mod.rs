@@ -2,7 +2,7 @@
 
 mod archive;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use clap::Args;
@@ -52,8 +52,11 @@ impl BackupArgs {
         if self.file.exists() && !self.force {
             return Err(CommandError::new(status::CANNOT_CREATE, format_args!("{file} exists; --force replaces it")));
         }
-        let (mut nodes, mut gaps) = (BTreeMap::new(), Vec::new());
+        let (mut nodes, mut at_boot, mut gaps) = (BTreeMap::new(), BTreeSet::new(), Vec::new());
         for (member, setup) in members.iter().zip(Setup::of_all(members.iter().map(|member| member.machine))?) {
+            if setup.as_ref().is_ok_and(|setup| setup.is_enabled("pengined")) {
+                at_boot.insert(member.name.to_owned());
+            }
             match setup.and_then(|_| member.machine.pack(&SETTINGS)) {
                 Ok(settings) => drop(nodes.insert(member.name.to_owned(), settings)),
                 Err(error) => gaps.push(format!("{}: {}", member.name, error.message)),
@@ -61,7 +64,7 @@ impl BackupArgs {
         }
         let names = Vec::from_iter(nodes.keys().map(String::as_str)).join(", ");
         let configuration = steering.cib()?.to_xml_without(|at| at.parent().is_some_and(|parent| parent.name() == "status"));
-        let archive = Archive { configuration, corosync, nodes };
+        let archive = Archive { configuration, corosync, nodes, at_boot };
         let write = || {
             let bytes = archive.to_bytes(real_now().unsigned_abs())?;
             // Now is a better time than a disaster to learn that it can't be restored.
@@ -156,6 +159,10 @@ impl Restore {
         Manager::Pengined.import(machine, configuration.as_bytes())?;
         let cib = pengine::Cib::parse(configuration).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
         super::units::enable_after_restore(Member { name, machine }, &cib)?;
+        // A reboot before 'cluster start' starts no resource, because the configuration holds them.
+        if self.archive.at_boot.contains(name) {
+            machine.text(super::units::START_AT_BOOT)?;
+        }
         print_line(&format!("Restored the configuration and the settings of {name}"))
     }
 }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use super::super::patience::{Patience, Progress};
 use super::super::setup::Setup;
 use super::super::steps::act;
-use super::super::units::QUORUM_DEVICE_UNIT;
+use super::super::units::{QUORUM_DEVICE_UNIT, START_AT_BOOT};
 use super::host::{HERE, Host, names};
 use crate::CommandError;
 use crate::live::steering::Steering;
@@ -30,7 +30,7 @@ impl Daemons<'_> {
     pub(super) fn start_now_and_at_boot(self, steering: &Steering) -> Result<(), CommandError> {
         self.start_corosync()?;
         act(self.is_dry_run, format_args!("let the cluster start at boot on {}", names(self.hosts)), || {
-            self.on_each("systemctl enable corosync pengined && systemctl add-wants pengined.service corosync.service && sync")
+            self.on_each(START_AT_BOOT)
         })?;
         self.start_after_corosync(steering)
     }
