@@ -89,7 +89,7 @@ fn a_patch_that_breaks_a_service_reaches_only_one_node() {
         let site = Site::new(&format!("primitive web Dummy {broken} meta resource-stickiness={stickiness}"));
         let output = site.roll("");
         assert!(output.contains("bob can't run web after the patch") && output.ends_with("exit 1\n"), "{output}");
-        assert!(output.contains("bob is in standby"), "{output}");
+        assert!(output.contains("bob is in standby") && output.contains("may have interrupted web"), "{output}");
         assert!(["alice", "carol"].contains(&site.node_of_web().as_str()) && !site.has_leftovers());
 
         let output = site.run("");

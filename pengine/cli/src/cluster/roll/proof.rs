@@ -56,8 +56,8 @@ impl Visitor<'_> {
             self.set_standby(true)?;
         }
         Err(incomplete(format_args!(
-            "{node} can't run {resource} after the patch, so no other node is patched:{}\nWhen you have repaired {node}, run \
-             'pengine resource cleanup {}'",
+            "{node} can't run {resource} after the patch, so no other node is patched:{}\nThe failed move may have interrupted \
+             {resource}; 'pengine history --downtime' shows for how long.\nWhen you have repaired {node}, run 'pengine resource cleanup {}'",
             items(failures.iter().map(failure_text)),
             shell_word(resource)
         )))
