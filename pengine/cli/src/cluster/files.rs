@@ -90,6 +90,9 @@ pub(super) fn install(files: &Files, folders: &[Folder<'_>], is_dry_run: bool) -
         }
         let [path, key_path] = [CONFIGURATION, &key].map(|name| folder.path(name).display().to_string());
         print_line(&match (folder.address, is_dry_run) {
+            (None, true) if folder.current_configuration().ok().flatten().as_ref() == Some(&files.configuration) => {
+                format!("Would write {key_path}, and keep {path} as it is")
+            }
             (None, true) => format!("Would write {key_path}, and {path}:\n{}", files.configuration.trim_end()),
             (None, false) => format!("Wrote {path} and {key_path}"),
             (Some(address), true) => format!("Would copy corosync.conf and {key} to {address}"),

@@ -394,6 +394,7 @@ impl ClusterArgs {
             node_removal::refuse_pair_with_only_watchdogs(socket, name)?;
         }
         node_removal::show_losses(socket, name)?;
+        let devices = node_removal::own_fence_devices(socket, name)?;
         let nodes = configuration.nodes();
         let mut folders = vec![self.machines.folder(None)];
         folders.extend(self.others(&nodes, own));
@@ -410,7 +411,13 @@ impl ClusterArgs {
         if !std::iter::repeat_with(has_ended).take(RELOAD_TRIES).any(|has_ended| has_ended) {
             node_removal::remove_node(socket, name)?;
         }
-        print_line(&format!("Removed {name}. Next: disable corosync and pengined there, so that they don't start again"))
+        print_line(&format!("Removed {name}. Make sure that corosync and pengined stay disabled there"))?;
+        for device in devices {
+            print_line(&format!(
+                "No other node needs the fence device {device}; 'pengine configure delete {device}' removes it"
+            ))?;
+        }
+        Ok(())
     }
 
     /// The options that lead another process to the same cluster and the same node.

@@ -52,6 +52,22 @@ pub(crate) fn refuse_pair_with_only_watchdogs(socket: &SocketArg, name: &str) ->
     Err(CommandError::new(exit_status::FAILED, problem))
 }
 
+/// The fence devices that can fence no other node than this one.
+pub(crate) fn own_fence_devices(socket: &SocketArg, name: &str) -> Result<Vec<String>, CommandError> {
+    let cib = Cib::parse(daemon_at(socket).cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
+    Ok(devices_only_for(&cib, name))
+}
+
+fn devices_only_for(cib: &Cib, name: &str) -> Vec<String> {
+    let setup = FenceSetup::read(cib, &Settings { now: real_now(), ..Settings::default() });
+    let remotes = pengine::record::configured_remotes(cib.root());
+    let mut others = Vec::from_iter(remotes.iter().map(|remote| remote.name.as_str()));
+    let nodes = cib.section("nodes").into_iter().flat_map(|nodes| nodes.children());
+    others.extend(nodes.filter_map(|node| node.attr("uname")).filter(|other| *other != name));
+    let is_shared = |device: &str| others.iter().any(|other| setup.candidates(other).any(|id| id == device));
+    setup.candidates(name).filter(|device| !setup.is_watchdog(device) && !is_shared(device)).map(str::to_owned).collect()
+}
+
 /// The id and the name of each node of the running cluster.
 pub(crate) fn ids_and_names(socket: &SocketArg) -> Result<Vec<(String, String)>, CommandError> {
     let cib = Cib::parse(daemon_at(socket).cib_text(None)?.0).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
@@ -83,4 +99,19 @@ fn remove_from(cib: &mut EditableCib, name: &str) -> Result<(), CommandError> {
     remove(cib, &[name.to_owned()]).map_err(|error| CommandError::new(status::UNREADABLE, error))?;
     remove_mentions_of_nodes(cib, |node| node == name);
     Ok(())
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_device_that_another_node_needs_is_not_left_over() {
+        let text = "node 1: a\nnode 2: b\nprimitive own stonith:fence_x params pcmk_host_list=b\n\
+                    primitive shared stonith:fence_x params pcmk_host_list=\"a b\"\n";
+        let cib = Cib::parse(pengine::crm_language::parse(text).unwrap().0.to_xml()).unwrap();
+        assert_eq!(devices_only_for(&cib, "b"), ["own"]);
+        assert!(devices_only_for(&cib, "a").is_empty());
+    }
 }

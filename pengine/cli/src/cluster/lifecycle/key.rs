@@ -3,6 +3,7 @@
 use pengine::record::configured_remotes;
 
 use super::super::files::{Files, new_key};
+use super::super::print_line;
 use super::super::remote_key::FALLBACK;
 use super::super::steps::refuse_if_any;
 use super::running::{RunningCluster, Survey};
@@ -25,6 +26,9 @@ pub(super) fn change(cluster: &RunningCluster) -> Result<(), CommandError> {
         );
     }
     refuse_if_any(obstacles)?;
+    if cluster.is_dry_run {
+        print_line("Would make a new key for corosync")?;
+    }
     cluster.install(&Files { key: new_key()?, ..cluster.files.clone() }, &cluster.hosts)?;
     cluster.reload()?;
     cluster.conclude("All nodes use the new key. Make a new backup, because older ones have the old key")
