@@ -19,7 +19,7 @@ use super::runner::TransitionRunner;
 use super::shutdown::allow_shutdowns;
 use super::unfencing_cycles::without_unfencing_cycles;
 use super::{Executor, is_fencing_retry, removed_order};
-use crate::core::attributes::set_transient_attribute;
+use crate::core::attributes::{set_transient_attribute, transient_attribute};
 use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
 use crate::core::journal::keep_input;
@@ -102,7 +102,7 @@ impl Executor {
             if context.journal.is_waiting() {
                 keep_input(context, NO_TRANSITION, changed.as_ref(), has_only_probes);
             }
-            return store_assignments(context, decision.assignments);
+            return self.store_assignments(context, decision.assignments, decision.is_provisional);
         }
         // A primary that hands its role over may still have to get new parameters (NODE-96).
         if decision.is_provisional && plan.steps.iter().any(|step| step.verb == Verb::Demote) {
@@ -113,7 +113,7 @@ impl Executor {
         }
         let number = self.transitions.count() + 1;
         keep_input(context, number, changed.as_ref(), has_only_probes);
-        store_assignments(context, decision.assignments);
+        self.store_assignments(context, decision.assignments, decision.is_provisional);
         note_owed_notifications(context, number, &plan);
         context.publish(Happening::Planned { number, actions: plan.steps.len(), cause });
         let scope = decision.scope.as_ref().unwrap_or(context.document.cib());
@@ -121,6 +121,18 @@ impl Executor {
         self.transitions.start(plan, orderings, limits);
         if decision.is_provisional && self.transitions.current().is_some_and(|runner| makes_progress(context, fencer, runner)) {
             self.timer.request(context.now, 0, "the actions that had to come first have ended");
+        }
+    }
+
+    /// An instance that waits may get the room of a withdrawn assignment, so another decision follows even if nothing else happens.
+    fn store_assignments(&mut self, context: &mut Context, changes: Vec<AssignmentChange>, is_provisional: bool) {
+        let is_stored =
+            |change: &AssignmentChange| transient_attribute(context.document.cib(), &change.node, &change.name).is_some();
+        if is_provisional && changes.iter().any(|change| change.frees_room() && is_stored(change)) {
+            self.timer.request(context.now, 0, "a resource that can't start has given up its room");
+        }
+        for AssignmentChange { node, name, value } in changes {
+            set_transient_attribute(context, &node, &name, value.as_deref());
         }
     }
 
@@ -185,12 +197,6 @@ fn makes_progress(context: &Context, fencer: &Fencer, runner: &TransitionRunner)
 
 /// This comes after the input is kept, so that a replay finds what the decision has found. It comes before the first command, so that
 /// no later coordinator sees a start without its assignment.
-fn store_assignments(context: &mut Context, changes: Vec<AssignmentChange>) {
-    for AssignmentChange { node, name, value } in changes {
-        set_transient_attribute(context, &node, &name, value.as_deref());
-    }
-}
-
 /// Leaves out what only the coordinator knows to be harmful.
 fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
     // The scheduler also unfences a pending node. That has to wait for its daemon, whose join leads to a new decision.

@@ -8,7 +8,7 @@ use super::stability::{
     Conditions, End, StableState, forget_restart_digests, has_patience, progress_keys, record_assignments, time_of_results,
 };
 use super::{Audit, Scenario};
-use crate::analysis::careful::FleetPlanner;
+use crate::analysis::careful::{FleetPlanner, Round};
 use crate::cib::Cib;
 use crate::transition::ExecutableAction;
 
@@ -68,7 +68,7 @@ impl Audit {
             stable.unfenced = targets.into_iter().map(|node| hosts[node].name.clone()).collect();
             after.count_usable_nodes(hosts);
 
-            let (mut goes_on, mut is_interrupted) = (false, false);
+            let (mut goes_on, mut is_interrupted) = (Round::free_room(rounds.iter().map(|round| &round.1)), false);
             for round in rounds.into_iter().filter(|round| !progress_keys(&round.0, &round.1).is_empty()) {
                 let (cluster, round) = &*round;
                 if let Some((events, updates)) = conditions.carry_out(cib, cluster, round.clone(), |_| false, &mut stable).ok()? {

@@ -252,7 +252,7 @@ pub(super) fn run_observed<S: Scope>(
         environment.agents.updates(&cluster, &events).write(cib, &cluster);
         observer.events(&cluster, &events);
     }
-    let mut interruptions = 0;
+    let (mut interruptions, mut idle_rounds) = (0, 0);
     let conditions = Conditions { environment, failures, real_now };
     while has_patience(done.len(), interruptions) {
         stable.rounds = done.len();
@@ -264,6 +264,10 @@ pub(super) fn run_observed<S: Scope>(
         stable.unfenced =
             targets.filter(|&node| !environment.can_fence(&cluster, node)).map(|node| cluster[node].name.clone()).collect();
         let now = (services, progress_keys(&cluster, &round));
+        if now.1.is_empty() && Round::free_room([&round].into_iter()) && idle_rounds < MAX_ROUNDS {
+            idle_rounds += 1;
+            continue;
+        }
         if now.1.is_empty() {
             stable.end = End::Settled;
             return Ok((stable, now.0));

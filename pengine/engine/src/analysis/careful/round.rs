@@ -18,6 +18,7 @@ pub(crate) struct Round {
     pub unfencing: Vec<(NodeId, &'static str, String)>,
     pub swapping: BTreeSet<ResourceId>,
     pub assignments: Vec<AssignmentChange>,
+    pub has_waiting_instances: bool,
 }
 
 /// A round with that state.
@@ -42,6 +43,13 @@ impl Round {
             let values = digests.chain([("#node-unfenced", "1".to_owned())]);
             unfencing.extend(values.filter_map(|(name, value)| Some((action.node?, name, value))));
         }
-        Self { transition, left_out, unfencing, swapping: planned.selection.swapping.clone(), assignments: Vec::new() }
+        let (swapping, has_waiting_instances) = (planned.selection.swapping.clone(), is_own && planned.has_waiting_instances());
+        Self { transition, left_out, unfencing, swapping, assignments: Vec::new(), has_waiting_instances }
+    }
+
+    /// Whether the rounds of one decision free room for an instance that waits. A controller then decides again, even without any action.
+    pub fn free_room<'r>(mut rounds: impl Iterator<Item = &'r Self> + Clone) -> bool {
+        rounds.clone().any(|round| round.has_waiting_instances)
+            && rounds.any(|round| round.assignments.iter().any(AssignmentChange::frees_room))
     }
 }

@@ -100,6 +100,15 @@ pub(super) fn is_granted(cluster: &Cluster, leaf: ResourceId, node: NodeId) -> b
     Assignment::of(cluster, leaf, node).is_some_and(|stored| stored.claim.stays() && stored.granted == needs_text(cluster, leaf))
 }
 
+impl AssignmentChange {
+    /// Whether it withdraws an assignment. That can't happen again and again without actions, because only an instance that is active or
+    /// about to start gets one.
+    #[must_use]
+    pub fn frees_room(&self) -> bool {
+        self.value.is_none() && self.name.starts_with(ASSIGNED)
+    }
+}
+
 impl Schedule<'_> {
     /// What a controller has to store before it carries out this careful decision.
     #[must_use]

@@ -91,12 +91,13 @@ impl Schedule<'_> {
     }
 
     /// Whether the transition may give a held replica its turn, or free room for an instance that has none. One without agent calls
-    /// changes nothing, and the next decision would be the same.
+    /// changes nothing, and the next decision would be the same, unless an assignment is withdrawn.
     pub(super) fn may_help_waiting_instances(&self) -> bool {
-        self.has_waiting_instances() && self.has_agent_calls()
+        self.has_waiting_instances()
+            && (self.has_agent_calls() || self.assignment_changes().iter().any(AssignmentChange::frees_room))
     }
 
-    fn has_waiting_instances(&self) -> bool {
+    pub(super) fn has_waiting_instances(&self) -> bool {
         !self.run.precautions.held_replicas.is_empty()
             || self.run.cluster.resources.ids().any(|leaf| self.run.is_crowded_out(leaf))
     }
@@ -138,7 +139,10 @@ impl Schedule<'_> {
     /// Lets the scheduler plan with the choices in a ledger. None if it has made the same ones.
     fn carry_out(&self, ledger: &Ledger<'_>) -> Option<Self> {
         let precautions = pins::precautions(ledger, &self.run);
-        let is_enough = ledger.reasons.is_empty() && ledger.promoting.is_empty() && pins::are_met(&precautions, &self.run);
+        let is_enough = ledger.reasons.is_empty()
+            && ledger.promoting.is_empty()
+            && pins::are_met(&precautions, &self.run)
+            && !pins::has_futile_preferences(ledger);
         (!is_enough).then(|| self.again_with(precautions))
     }
 

@@ -32,6 +32,12 @@ pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Prec
     precautions
 }
 
+/// Whether a primary may change for a unit that gets no node. Then the scheduler has to plan again, although it has left that one down.
+pub(super) fn has_futile_preferences(ledger: &Ledger<'_>) -> bool {
+    let mut units = ledger.fleet.units.iter().enumerate().filter(|(_, unit)| unit.kind == UnitKind::Single);
+    units.any(|(at, unit)| ledger.nodes_of(at).next().is_none() && sways_primary(ledger.fleet.cluster, unit))
+}
+
 /// Whether the preferences of a unit may be why a primary changes. Without a pin, one that can't start would move it in vain.
 fn sways_primary(cluster: &Cluster, unit: &Unit) -> bool {
     let owners = unit.parts.iter().flat_map(|part| cluster.ancestry(part.leaf));

@@ -6,7 +6,7 @@ use super::super::fleet::Amounts;
 use super::hosts::Hosts;
 use super::part::Part;
 use super::probe_waits::ProbeWaits;
-use crate::analysis::careful::{Decision, PlanStep, StepWork};
+use crate::analysis::careful::{AssignmentChange, Decision, PlanStep, StepWork};
 
 fn is_of_node(step: &PlanStep) -> bool {
     matches!(step.work, StepWork::Fence(_) | StepWork::Shutdown)
@@ -77,7 +77,8 @@ pub(super) fn merge(mut whole: Decision, parts: Vec<Part>, free: &[Amounts], hos
         offset = end;
     }
     probe_waits.order(&mut whole.plan, free, hosts, offset);
-    whole.is_provisional |= has_waiting_instances && has_agent_calls;
+    whole.is_provisional |=
+        has_waiting_instances && (has_agent_calls || whole.assignments.iter().any(AssignmentChange::frees_room));
 
     let is_held =
         |step: &PlanStep| matches!(step.work, StepWork::Shutdown) && held_nodes.iter().any(|node| step.node() == Some(node));
