@@ -43,7 +43,7 @@ def create(site):
     site.run("bob", "echo PENGINED_OPTIONS=--standalone >/etc/default/pengined; systemctl --quiet enable pacemaker")
     refused(site, CREATE, "--standalone on bob", "Pacemaker runs on bob")
     site.run("bob", "echo PENGINED_OPTIONS= >/etc/default/pengined; systemctl --quiet disable pacemaker")
-    swapped = "pengine cluster create alice=192.0.2.2 bob=192.0.2.1"
+    swapped = "pengine cluster create --here alice alice=192.0.2.2 bob=192.0.2.1"
     refused(site, f"{swapped} --dry-run", "alice doesn't have the address 192.0.2.2")
     refused(site, f"{MISTYPED} create alice=192.0.2.1,198.51.100.1 bob=192.0.2.2,198.51.100.22", "bob doesn't have")
     carry_out(site, CREATE, "Wrote", "start at boot")
