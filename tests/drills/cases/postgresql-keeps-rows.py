@@ -142,8 +142,12 @@ def steps(c):
     judge(standby)
 
     c.may_fence()
+    c.mark()
     c.boot(coordinator)
     c.start_daemon(coordinator)
+    # Until then, the primary may still list the old connection of that standby, and the standby still has its old score.
+    c.wait(f"{coordinator} db start done", "the standby doesn't come back", within=120)
+    c.settle()
     wait_for_standbys()
     primary, best, _ = sorted(c.nodes, key=score, reverse=True)
     lag(best)

@@ -3,7 +3,8 @@
 Situation: n2 lacks the configuration of web and the stored secret of mail. It also lacks files that don't matter: one
 for a banned service, one for a disabled one, one that an earlier member of a group may create, and one behind a link
 that a resource provides. One service has another path on each node. Later the two real gaps are closed.
-Right result: two alarms, which move nothing and end after the repair.
+Right result: two alarms, which move nothing and end after the repair. The probe of mail has failed without its secret,
+so its alarm lasts until a cleanup.
 Rules: NODE-98.
 """
 
@@ -56,4 +57,7 @@ def steps(c):
     c.expect(alarms(c) == wanted, f"wrong alarms: {alarms(c)}")
 
     c.run("n2", f"touch /var/lib/web.conf && {SECRET}")
+    advice = "pengine resource cleanup mail n2"
+    c.wait(lambda: advice in " ".join(c.ask("n1", "pengine status").output.split()), "the ban has no alarm", within=30)
+    c.run("n1", advice)
     c.wait(lambda: not alarms(c), "an alarm outlasts the repair", within=30)
