@@ -67,8 +67,8 @@ fn a_period_that_the_record_does_not_cover_is_named() {
 
 #[test]
 fn a_name_that_neither_the_record_nor_the_cluster_has_is_refused() {
-    let present =
-        || pengine::Cib::parse("<cib><configuration><resources><primitive id='db'/></resources></configuration></cib>").ok();
+    let xml = "<cib validate-with='none'><configuration><resources><primitive id='db'/></resources></configuration></cib>";
+    let present = || Some(pengine::Cib::parse(xml).unwrap());
     let is_known = |resource| {
         let mut query = Query::default();
         query.selection.resource = Some(resource);
