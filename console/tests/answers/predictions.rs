@@ -339,7 +339,10 @@ fn judge_audit(subject: &Subject, live: &Live, story: &Story, chance: &mut Rng, 
     let results = list(&audit["scenarios"]).iter().filter(|result| is_meant(&result["scenario"]));
     let losses = results.flat_map(|result| list(&result["lost"]).iter().chain(list(&result["demoted"])));
     let said: Names = losses.flat_map(|loss| subject.members(loss.as_str().or(loss["service"].as_str()).unwrap())).collect();
-    found.require(said == story.lost(), "1 audit", || format!("{said:?}\n  {story:?}"));
+    // The connection to a remote node that is fenced for its resource is no service.
+    let mut lost = story.lost();
+    lost.retain(|name| !matches!(&story.event, Event::Crash(_, node) if node == name));
+    found.require(said == lost, "1 audit", || format!("{said:?}\n  {story:?}"));
 }
 
 fn judge_preview(subject: &Subject, story: &Story, found: &mut Findings) {
