@@ -145,7 +145,7 @@ def steps(c):
     c.mark()
     c.boot(coordinator)
     c.start_daemon(coordinator)
-    # Until then, the primary may still list the old connection of that standby, and the standby still has its old score.
+    # Until then, the primary may list the old connection of that standby, which also has its old score.
     c.wait(f"{coordinator} db start done", "the standby doesn't come back", within=120)
     c.settle()
     wait_for_standbys()
