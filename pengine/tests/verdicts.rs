@@ -232,3 +232,22 @@ fn maintenance_is_not_called_unmanaged() {
         assert_eq!(json.contains(r#""maintenance": true"#), word == "maintenance", "{json}");
     }
 }
+
+/// Pacemaker's scheduler would give the primary's room to web. What follows the primary must stay with it.
+#[test]
+fn a_lost_node_leaves_a_primary_and_its_address_alone() {
+    let cluster = Cluster::of(
+        "node a utilization cpu=3\nnode b utilization cpu=2\nnode c utilization cpu=5
+        primitive power stonith:fence_ipmilan pcmk_host_list=a,b,c
+        primitive address Dummy op monitor interval=10s utilization cpu=1
+        primitive db Stateful op monitor interval=9s op monitor interval=8s role=Promoted utilization cpu=2
+        primitive web Dummy op monitor interval=10s utilization cpu=2
+        clone dbs db meta promotable=true
+        location primary dbs role=Promoted 100: a
+        location home web 100: c
+        colocation with-primary inf: address dbs:Promoted
+        property placement-strategy=balanced",
+    );
+    expect(&cluster, "node online a --wait", 0, "");
+    expect(&cluster, "explain -L --node-fail c", 0, "c is fenced. web stops, and stays down.\n");
+}

@@ -8,7 +8,7 @@ use rustc_hash::FxBuildHasher;
 
 use super::assignments::{Assignment, Claim};
 use super::fleet::{Amounts, Fleet, Home, Part, Partition, Partner, Spread, Unit, UnitKind, available_nodes};
-use super::modelling::{Modelled, Set, foreseen_node};
+use super::modelling::{Modelled, Set, foreseen_in_role, foreseen_node};
 use super::rebalance;
 use super::scores::{Row, Rows};
 use crate::analysis::record::FAILED_START;
@@ -286,8 +286,7 @@ impl<'c> Builder<'c, '_> {
             if is_inside || colocation.keeps_domains_apart() || colocation.dependent_role.is_some() {
                 continue;
             }
-            let mut primaries = cluster.leaves(colocation.primary);
-            primaries.retain(|&other| colocation.primary_role.is_none_or(|role| cluster[other].next_role == role));
+            let primaries = foreseen_in_role(run, colocation.primary, colocation.primary_role);
             let domain = |node| cluster.domain_of(node, &colocation.attribute);
             let domains = BTreeSet::from_iter(primaries.into_iter().filter_map(|other| foreseen_node(run, other)).map(domain));
             for (node, score) in cluster.nodes.ids().zip(scores.iter_mut()) {
