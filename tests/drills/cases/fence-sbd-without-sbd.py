@@ -2,7 +2,7 @@
 
 Situation: fence_sbd is configured, but sbd was never enabled. The agent succeeds anyway, because it only writes to the
 disk. n1 runs web, and is cut off while web can't stop.
-Right result: the status names the missing sbd beforehand, and web doesn't start a second time.
+Right result: the status and a forecast know of the missing sbd beforehand, and web doesn't start a second time.
 Rules: STON-52.
 """
 
@@ -22,6 +22,8 @@ def steps(c):
     c.start(web="n1")
     status = c.attempt("n2", "pengine status").output
     c.expect("no sbd with disks runs on n1" in status, f"the status doesn't name the missing sbd: {status}")
+    forecast = c.attempt("n2", "pengine explain -L --node-fail n1").output
+    c.expect("n1 is fenced" not in forecast and "web" in forecast, f"the forecast counts on the fencing: {forecast}")
     c.hold("n1", "web", "stop")
     c.cut_link("n1")
     c.watch(25)

@@ -35,6 +35,7 @@ pub fn is_own_record(name: &str) -> bool {
         pengine::careful::AWAITS_TRIAL,
         pengine::readiness::CANNOT_RUN,
         pengine::votes::VOTES,
+        pengine::fencing::LACKS_SBD,
         VALIDATION,
     ];
     records.into_iter().any(|record| begins_like(name, record))

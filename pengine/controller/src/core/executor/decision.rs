@@ -21,7 +21,7 @@ use super::unfencing_cycles::without_unfencing_cycles;
 use super::{Executor, is_fencing_retry, removed_order};
 use crate::core::attributes::{set_transient_attribute, transient_attribute};
 use crate::core::context::Context;
-use crate::core::fencing::{Fencer, FencerInput};
+use crate::core::fencing::{Fencer, FencerInput, missing_sbd};
 use crate::core::journal::keep_input;
 use crate::core::load::Limits;
 use crate::core::members::changes::{end_start_wait, has_unseen_pending_node};
@@ -67,6 +67,7 @@ impl Executor {
         super::failed_starts::forget_failed_starts_of_proven(context);
         review_due_restarts(context);
         mark_cold_starts(context);
+        missing_sbd::record(context);
         self.compare_demoted_instances(context);
         let (decision, changed) = self.ask_engine(context);
         let mut whole = without_harmful_steps(context, without_unfencing_cycles(decision.plan));

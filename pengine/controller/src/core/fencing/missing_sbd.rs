@@ -1,12 +1,12 @@
 //! `fence_sbd` only writes a message to a disk. It reports success even if no sbd reads that message (STON-52).
 
-use pengine::cib::ElementRef;
 pub(super) use pengine::fencing::SBD_AGENT;
-use pengine::fencing::remote_runs_sbd;
+use pengine::fencing::{LACKS_SBD, remote_runs_sbd};
 use pengine_control::{Problem, ProblemKind};
 
 use super::fence_setup;
 use crate::core::RemoteState;
+use crate::core::attributes::{set_transient_attribute, transient_attribute};
 use crate::core::context::Context;
 use crate::verdict::MissingSbd;
 
@@ -29,10 +29,29 @@ fn on_remote_node(context: &Context, node: &str) -> Option<MissingSbd> {
     }
 }
 
+fn has_sbd_device(context: &Context) -> bool {
+    let catalog = context.document.catalog();
+    let devices = catalog.fence_devices.iter().filter_map(|id| catalog.element_of(id));
+    let mut definitions = devices.chain(catalog.templates.iter().copied());
+    definitions.any(|element| context.document.cib().element(element).attr("type") == Some(SBD_AGENT))
+}
+
+/// Puts the findings of the online cluster nodes into the CIB, because an audit reads nothing else.
+pub(in crate::core) fn record(context: &mut Context) {
+    if !has_sbd_device(context) {
+        return;
+    }
+    for node in Vec::from_iter(context.members.online().members.iter().map(|member| member.name.clone())) {
+        let value = on_node(context, &node).map(|_| "true");
+        if transient_attribute(context.document.cib(), &node, LACKS_SBD) != value {
+            set_transient_attribute(context, &node, LACKS_SBD, value);
+        }
+    }
+}
+
 /// A problem for each online node that a device of `fence_sbd` is meant to fence, and can't.
 pub(in crate::core) fn problems(context: &Context) -> Vec<Problem> {
-    let mut resources = context.document.cib().section("resources").into_iter().flat_map(ElementRef::descendants);
-    if !resources.any(|resource| resource.attr("type") == Some(SBD_AGENT)) {
+    if !has_sbd_device(context) {
         return Vec::new();
     }
     let devices = fence_setup(context);

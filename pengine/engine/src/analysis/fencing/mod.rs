@@ -7,7 +7,7 @@ mod device;
 mod levels;
 mod race;
 mod release;
-mod remote_sbd;
+mod sbd;
 mod targets;
 mod watchdog;
 
@@ -21,8 +21,8 @@ pub(crate) use levels::Levels;
 pub(crate) use levels::level_devices;
 pub use race::{RACE_DELAY_MS, Race};
 pub use release::{ReleaseStage, stop_timeout_ms};
-pub use remote_sbd::{FOUND_SBD, RUNS_SBD, SBD_AGENT, remote_runs_sbd};
 use rustc_hash::{FxBuildHasher, FxHashSet};
+pub use sbd::{FOUND_SBD, LACKS_SBD, RUNS_SBD, SBD_AGENT, remote_runs_sbd};
 pub use targets::{Delay, DeviceUse};
 #[cfg(feature = "check")]
 pub(crate) use targets::{by_node, listed_nodes};
@@ -60,7 +60,7 @@ pub struct FenceSetup {
     priority_delays: BTreeMap<String, u64>,
     /// What the coordinator has recorded, by the names of nodes in lower case.
     watchdog_obstacles: BTreeMap<String, WatchdogObstacle>,
-    /// The remote nodes for which the success of `fence_sbd` doesn't count, if the caller has asked for them.
+    /// The nodes for which the success of `fence_sbd` doesn't count, if the caller has asked for them.
     without_sbd: BTreeSet<String>,
 }
 
@@ -143,6 +143,7 @@ impl FenceSetup {
     pub(crate) fn distrusting_sbd(mut self, cib: &Cib, cluster: &Cluster) -> Self {
         let remotes = cluster.node_order.iter().filter(|&&node| cluster.is_remote(node)).map(|&node| &cluster[node].name);
         self.without_sbd = remotes.filter(|node| remote_runs_sbd(cib, node) != Some(true)).cloned().collect();
+        self.without_sbd.extend(crate::analysis::record::nodes_with_attribute(cib, LACKS_SBD));
         self
     }
 

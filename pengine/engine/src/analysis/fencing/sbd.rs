@@ -1,4 +1,4 @@
-//! Whether a remote node would read the message that `fence_sbd` writes for it (STON-52).
+//! Whether a node would read the message that `fence_sbd` writes for it (STON-52).
 
 use crate::cib::{Cib, ElementRef};
 
@@ -6,6 +6,8 @@ use crate::cib::{Cib, ElementRef};
 pub const SBD_AGENT: &str = "fence_sbd";
 /// The attribute of a remote node's state that says what its daemon has found.
 pub const FOUND_SBD: &str = "runs_sbd";
+/// The transient attribute that a cluster node has if a device uses that agent, and its daemon has found no sbd with disks.
+pub const LACKS_SBD: &str = "lacks-sbd";
 /// The node attribute by which a person vouches for the sbd of a remote node whose daemon doesn't tell.
 pub const RUNS_SBD: &str = "runs-sbd";
 
