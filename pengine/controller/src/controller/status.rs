@@ -138,15 +138,17 @@ impl Status {
         let status = Self::with(core, triage.as_ref());
         if cfg!(debug_assertions) && triage.is_some() {
             debug_assert_eq!(
-                status.clone().without_causes_of_outages(),
-                uncounted(|| Self::with(core, None)).without_causes_of_outages()
+                status.clone().without_traces_of_placing(),
+                uncounted(|| Self::with(core, None)).without_traces_of_placing()
             );
         }
         status
     }
 
-    /// The same without the causes of outages. Which lack of room they name first depends on the order in which the scheduler places.
-    fn without_causes_of_outages(mut self) -> Self {
+    /// The order in which the scheduler places decides which of two equally urgent problems comes first, and which lack of room the
+    /// cause of an outage names first. This leaves both out.
+    fn without_traces_of_placing(mut self) -> Self {
+        self.problems.sort_by(|one, other| one.text.cmp(&other.text));
         for problem in self.problems.iter_mut().filter(|problem| problem.kind == ProblemKind::Down) {
             problem.cause = None;
         }

@@ -187,7 +187,7 @@ impl Conditions<'_> {
                 || action.fence_target().is_some_and(|node| stable.unfenced.contains(&cluster[node].name))
                 || holds_back(action)
         };
-        let interrupts = |action: &ExecutableAction| agents.interrupt(cluster, action);
+        let interrupts = |action: &ExecutableAction| agents.interrupt(cluster, action) || regains_remote(cluster, action);
         let refusal = |action: &ExecutableAction| agents.refusal(cluster, action, &mut stable.locks);
         let events = execute_in_waves(cib, cluster, transition, options, is_left_out, interrupts, refusal)?;
         // All that is planned may wait for a fencing, or for a resource that the cluster leaves alone. Then nothing more happens.
@@ -201,6 +201,14 @@ impl Conditions<'_> {
         record_unfencing(cib, cluster, &unfencing, &events);
         Ok(Some((events, set)))
     }
+}
+
+/// Without fencing, a plan takes the resources of a disconnected remote node for stopped. The node's return interrupts the transition,
+/// and the next plan finds them running.
+fn regains_remote(cluster: &Cluster, action: &ExecutableAction) -> bool {
+    !cluster.options.fencing_enabled
+        && action.task == Task::Start
+        && action.resource.is_some_and(|leaf| cluster[leaf].is_connection && cluster[leaf].launcher.is_none())
 }
 
 /// The attributes that agents have set in a transition.
