@@ -119,6 +119,20 @@ fn failures_count_only_when_enough_come_in_a_row() {
     }
 }
 
+/// EXEC-34: the service needs longer than its first monitor allows, and is well by itself while its next restart is put off.
+#[test]
+fn a_monitor_whose_first_run_has_failed_goes_on_during_a_pause() {
+    let mut world = World::new(&three().resource(Resource::new("vm").monitor(secs(1))).build().unwrap());
+    world.tell(Event::members(NODES, true));
+    while world.machines.log.iter().filter(|work| *work == "start vm on a").count() < 6 {
+        let job = world.until("monitor vm on a");
+        world.cluster.finish(world.now, job.id(), Outcome::failed("not ready")).unwrap();
+    }
+    world.machines.log.clear();
+    assert_eq!(world.run_for(secs(100)), NOTHING);
+    assert_eq!(answer(&mut world, &[Outcome::Stopped]), ["stop vm on a", "start vm on a"]);
+}
+
 #[test]
 fn a_new_threshold_holds_at_once() {
     let with = |threshold| Resource::new("vm").monitor(Monitor::every(secs(10)).failure_threshold(threshold));

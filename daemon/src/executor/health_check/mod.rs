@@ -62,10 +62,17 @@ impl HealthChecks<'_> {
         })
     }
 
+    /// The values of the checks that the cluster has no doubt about.
+    fn required(&self) -> impl Iterator<Item = &str> {
+        let names = self.call.parameters.get(HealthCheck::UNPROVEN).into_iter().flat_map(|names| names.split_whitespace());
+        let unproven = Vec::from_iter(names.filter_map(|name| self.call.parameters.get(name)).map(String::as_str));
+        self.configured().map(|(_, value)| value).filter(move |value| !unproven.contains(value))
+    }
+
     /// The outcome of the call, given that of its agent.
     pub(super) async fn judge(&self, of_agent: CallOutcome) -> CallOutcome {
         self.context.recent_changes.note_operation(self.call);
-        self.context.new_checks.note_call(self.call, self.configured().map(|(_, value)| value));
+        self.context.new_checks.note_call(self.call, self.required());
         let is_promoted = matches!(of_agent.exit_status, ocf_status::PROMOTED | ocf_status::DEGRADED_PROMOTED);
         let is_running = is_promoted || matches!(of_agent.exit_status, ocf_status::FINE | ocf_status::DEGRADED);
         let expects_primary = self.call.parameters.get(EXPECTED).is_some_and(|status| status.parse() == Ok(ocf_status::PROMOTED));

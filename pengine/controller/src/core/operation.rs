@@ -126,6 +126,11 @@ impl Operation {
         matches!(self.action.as_str(), "reload" | "reload-agent")
     }
 
+    /// Whether the monitors of its instance end before it, because they would take it for a failure (EXEC-2).
+    pub(crate) fn cancels_recurring(&self) -> bool {
+        self.changes_role() || self.is_reload()
+    }
+
     /// Whether it is for the connection to a remote node, which has the name of the resource.
     pub(crate) fn is_connection(&self) -> bool {
         pengine::agent::is_connection_agent(&self.class, self.provider.as_deref(), &self.kind)

@@ -20,6 +20,9 @@ impl HealthCheck {
     /// The parameter with the longest configured timeout of the monitors whose checks a call has to pass, in milliseconds.
     pub const TIMEOUT: &str = "CRM_meta_health_check_timeout";
 
+    /// The parameter with the names of the call's checks that may never have passed, separated by blanks.
+    pub const UNPROVEN: &str = "CRM_meta_health_check_unproven";
+
     /// The name of its setting on a monitor.
     #[must_use]
     pub fn setting(self) -> &'static str {

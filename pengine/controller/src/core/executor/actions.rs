@@ -11,6 +11,7 @@ use super::notifications::note_success;
 use super::overtaken_notifications::refresh_if_overtaken;
 use super::runner::TransitionRunner;
 use super::shutdown::{allow_shutdowns_among, look_at_leaving_nodes_after};
+use super::unproven_checks::name_unproven_checks;
 use super::{ActionPlace, Executor};
 use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
@@ -110,12 +111,13 @@ impl Executor {
         }
         operation.is_fatal = call.is_fatal;
         allow_reconnection(context, &mut operation);
+        name_unproven_checks(context, &mut operation);
         if let Some(since) = &call.lock_since {
             operation.set_lock(since);
         }
         let node = operation.node.clone();
         note_departure(context, &operation);
-        if operation.changes_role() || operation.is_reload() {
+        if operation.cancels_recurring() {
             cancel_all_recurring(context, &operation);
         }
         // Only such an entry tells the next host of a remote node that a result is missing.

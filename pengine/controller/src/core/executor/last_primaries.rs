@@ -6,12 +6,11 @@ use pengine::agent::needs_all_nodes_at_start;
 use pengine::cib::ElementRef;
 use pengine::record::{COLD_START, LAST_PRIMARY, is_bundle_node, nodes_with_attribute};
 use pengine::{Cib, base_name};
-use pengine_control::{Change, Lifetime, NodeChange};
 
+use super::permanent_attributes::set_permanent_attributes;
 use crate::core::attributes::set_transient_attribute;
-use crate::core::configurator::{ConfigurationChange, ConfiguratorInput, PendingChange};
 use crate::core::context::Context;
-use crate::core::{CallResult, Caller, Operation, Terms};
+use crate::core::{CallResult, Operation};
 
 /// The names of nodes, by primitive.
 pub(super) type Primaries = BTreeMap<String, BTreeSet<String>>;
@@ -63,22 +62,8 @@ pub(super) fn note_primaries(context: &mut Context, primaries: Primaries) {
             continue;
         }
         let known = recorded(context.document.cib()).remove(&primitive).unwrap_or_default();
-        let mut changes = Vec::new();
-        for node in known.symmetric_difference(&nodes) {
-            let (name, value) = (format!("{primitive}{LAST_PRIMARY}"), nodes.contains(node).then(|| "true".to_owned()));
-            changes.push(Change::Node {
-                node: node.clone(),
-                change: NodeChange::Attribute { name, value, lifetime: Lifetime::Forever },
-            });
-        }
-        if !changes.is_empty() {
-            let change = ConfigurationChange::AgentCommand(Change::Several { changes, base: None });
-            context.tell(ConfiguratorInput::Change(Box::new(PendingChange::new(
-                None,
-                Caller::default(),
-                Terms::default(),
-                change,
-            ))));
-        }
+        let values =
+            known.symmetric_difference(&nodes).map(|node| (node.clone(), nodes.contains(node).then(|| "true".to_owned())));
+        set_permanent_attributes(context, &format!("{primitive}{LAST_PRIMARY}"), values);
     }
 }

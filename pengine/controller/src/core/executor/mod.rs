@@ -13,6 +13,7 @@ mod last_primaries;
 mod migrations;
 pub(super) mod notifications;
 mod overtaken_notifications;
+mod permanent_attributes;
 mod refusals;
 pub(super) mod removed_order;
 mod results;
@@ -21,6 +22,7 @@ mod running_parameters;
 mod shutdown;
 mod transitions;
 mod unfencing_cycles;
+mod unproven_checks;
 
 use std::collections::BTreeSet;
 

@@ -20,9 +20,10 @@ use crate::core::remotes::reconnection::expects_reconnections;
 use crate::core::shared::{ActionKey, NotificationChange, OwedStep, SharedChange, TransitionKey};
 use crate::core::{Operation, Work};
 
-/// The `post` notifications of a plan, and all that they wait for.
+/// The `post` notifications and the late ones of a plan, and all that they wait for.
 fn owed_steps(plan: &Plan, key: &TransitionKey) -> BTreeMap<u32, OwedStep> {
-    let is_owed = |step: &PlanStep| step.call().is_some_and(AgentInput::is_post_notification);
+    let is_late = |step: &PlanStep| plan.late_notifications.iter().any(|late| late.id == step.id);
+    let is_owed = |step: &PlanStep| step.call().is_some_and(AgentInput::is_post_notification) || is_late(step);
     let mut notifications: Vec<u32> = plan.steps.iter().filter(|step| is_owed(step)).map(|step| step.id).collect();
     for late in &plan.late_notifications {
         notifications.push(late.id);

@@ -1,6 +1,7 @@
 //! Records the results of operations, and draws their consequences.
 
 use pengine::cib::ElementRef;
+use pengine::record::Entry;
 use pengine_control::Happening;
 
 use super::demotions::record_as_starts;
@@ -10,6 +11,7 @@ use super::last_primaries::note_promotion;
 use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
 use super::refusals::note_refusal;
+use super::unproven_checks::note_checked_monitor;
 use super::{ActionPlace, Executor, due_restarts};
 use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
@@ -33,9 +35,18 @@ fn counts_as_success(operation: &Operation, result: &CallResult) -> bool {
 /// Takes a monitor off the delayed ones, because it has a result. Returns whether it is still meant to run.
 fn claim_result(context: &mut Context, node: &str, key: &RecurringKey) -> bool {
     let history = context.document.indexed_history(node, &key.resource);
-    let is_listed = history.is_some_and(|history| key.is_listed_in(history));
+    let is_listed = history.is_some_and(|history| key.is_listed_in(history)) || has_only_failed(context, node, key);
     // A new coordinator learns from its first plan which monitors are delayed.
     context.commands.remove_delayed(node, key.clone()) || is_listed || context.counters.decisions == 0
+}
+
+/// A monitor whose first run has failed is in the history only as the last failure. It goes on until another operation cancels it.
+fn has_only_failed(context: &Context, node: &str, key: &RecurringKey) -> bool {
+    let Some(history) = context.document.history(node, &key.resource) else { return false };
+    let Some(failure) = Entry::last_failure_in(history).filter(|failure| failure.key() == key.name()) else { return false };
+    let is_later = |entry: Entry<'_>| entry.interval_ms() == 0 && entry.operation() != "notify" && entry.call() > failure.call();
+    let cancels = |other: &Operation| other.node == node && other.resource == key.resource && other.cancels_recurring();
+    !Entry::all_in(history).any(is_later) && !context.commands.operations().any(cancels)
 }
 
 impl Executor {
@@ -198,6 +209,7 @@ impl Executor {
         note_early_failure(context, &operation, &result);
         note_arrival(context, &operation, &result);
         note_promotion(context, &operation, &result);
+        note_checked_monitor(context, &operation, &result);
         forget_finished_migrations(context, &operation, &result);
         follow_result(context, &operation, &result);
         let silent_launcher = launcher_to_restart(context, &operation, &result);

@@ -35,7 +35,8 @@ impl Schedule<'_> {
 }
 
 fn is_of_check(parameter: &str) -> bool {
-    parameter == HealthCheck::TIMEOUT || HealthCheck::ALL.iter().any(|kind| parameter.starts_with(kind.parameter()))
+    [HealthCheck::TIMEOUT, HealthCheck::UNPROVEN].contains(&parameter)
+        || HealthCheck::ALL.iter().any(|kind| parameter.starts_with(kind.parameter()))
 }
 
 /// The monitors whose checks an operation has to pass.
