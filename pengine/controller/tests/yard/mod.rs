@@ -3,6 +3,7 @@
 mod inventories;
 mod judge;
 mod life;
+mod primaries;
 mod replicas;
 mod replication;
 mod room;

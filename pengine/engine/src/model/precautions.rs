@@ -136,6 +136,8 @@ pub enum BanReason {
     DueRestart,
     /// The replica there is still starting, which can take long.
     Starting,
+    /// A probe has found a primary there, and another one is serving.
+    LeftoverPrimary,
 }
 
 /// A primary that stays, and the resource that holds it.
@@ -212,7 +214,13 @@ impl BanReason {
     pub fn role(self) -> Option<Role> {
         matches!(
             self,
-            Self::FailedPromotion | Self::HeldPrimary | Self::ColdStart | Self::Switchover | Self::DueRestart | Self::Starting
+            Self::FailedPromotion
+                | Self::HeldPrimary
+                | Self::ColdStart
+                | Self::Switchover
+                | Self::DueRestart
+                | Self::Starting
+                | Self::LeftoverPrimary
         )
         .then_some(Role::Promoted)
     }
@@ -233,6 +241,7 @@ impl BanReason {
             Self::Switchover => "pengine:rebalance",
             Self::DueRestart => "pengine:due-restart",
             Self::Starting => "pengine:starting",
+            Self::LeftoverPrimary => "pengine:leftover-primary",
         }
     }
 
@@ -252,6 +261,7 @@ impl BanReason {
             Self::Switchover,
             Self::DueRestart,
             Self::Starting,
+            Self::LeftoverPrimary,
         ];
         all.into_iter().find(|reason| reason.label() == id).or_else(|| Self::of_old_id(id))
     }

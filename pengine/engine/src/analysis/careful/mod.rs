@@ -19,6 +19,7 @@ pub(crate) mod held_primaries;
 mod held_stops;
 mod idle_remotes;
 mod last_primaries;
+mod leftover_primaries;
 mod migrations;
 mod placement;
 mod plan;
@@ -52,7 +53,7 @@ pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
 pub use crate::model::{ASSIGNED, AWAITS_TRIAL, MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
-use crate::model::{BanReason, Cluster, PinReason, Precautions, Settings, Task};
+use crate::model::{BanReason, PinReason, Precautions, SchedulerState, Settings, Task};
 use crate::schedule::{Schedule, Snapshot, schedule, schedule_stored};
 
 /// Whose decisions are wanted.
@@ -157,6 +158,7 @@ impl<'c> Schedule<'c> {
                 .clone()
                 .banning(BanReason::FailedStop, blocked_instances::started_again(cluster))
                 .banning(BanReason::HeldPrimary, second_primaries::nodes(cluster))
+                .banning(BanReason::LeftoverPrimary, leftover_primaries::nodes(&self.run))
         };
         (precautions != self.run.precautions).then(|| self.again_with(precautions))
     }
@@ -175,15 +177,17 @@ impl<'c> Schedule<'c> {
         }) || self.is_rebalancing()
             || self.run.history.strays.iter().any(|stray| stray.stop.is_some_and(|stop| self.is_in_transition(stop)))
             || self.run.precautions.bans.contains_key(&BanReason::MissingData)
+            || self.run.precautions.bans.contains_key(&BanReason::LeftoverPrimary)
     }
 
     /// Whether the careful policy could decide otherwise. This needs no other plan, so it also works for an excerpt.
     pub(crate) fn may_need_precautions(&self) -> bool {
         let cluster = &self.run.cluster;
         let has_primaries = cluster.resources.iter().any(|(_, resource)| resource.promotable);
-        let may_keep = || may_keep_primary(self.run.cib, cluster) && !self.all_steps().places_of(Verb::Demote).is_empty();
+        let may_keep = || may_keep_primary(&self.run) && !self.all_steps().places_of(Verb::Demote).is_empty();
         (has_primaries
             && (may_keep() || !second_primaries::nodes(cluster).is_empty() || !last_primaries::awaited(cluster).is_empty()))
+            || has_primaries && !leftover_primaries::nodes(&self.run).is_empty()
             || self.run.history.has_forgotten_stop
             || failed_probes::has_any(&self.run)
             || held_stops::has_any(&self.run)
@@ -206,7 +210,7 @@ impl<'c> Schedule<'c> {
         let mut demoted = plan.places_of(Verb::Demote);
         demoted.retain(|primitive, _| !passed_over.contains_key(primitive) || still_demoted.contains_key(primitive));
         let holds = held_primaries::holds(cluster, &demoted);
-        let precautions = Precautions { first_nodes: surplus_primaries::nodes(cluster), ..self.run.precautions.clone() }
+        let precautions = Precautions { first_nodes: surplus_primaries::nodes(&self.run), ..self.run.precautions.clone() }
             .banning(BanReason::FailedPromotion, passed_over)
             .holding(holds);
         (precautions != self.run.precautions).then(|| self.again_with(precautions))
@@ -218,10 +222,10 @@ impl<'c> Schedule<'c> {
 }
 
 /// Whether there is any reason to keep a primary that a plan demotes.
-fn may_keep_primary(cib: &Cib, cluster: &Cluster) -> bool {
-    cluster.resources.iter().any(|(_, resource)| !resource.managed)
-        || !failed_promotions::in_cluster(cib, cluster).is_empty()
-        || !surplus_primaries::nodes(cluster).is_empty()
+fn may_keep_primary(run: &SchedulerState<'_>) -> bool {
+    run.cluster.resources.iter().any(|(_, resource)| !resource.managed)
+        || !failed_promotions::in_cluster(run.cib, &run.cluster).is_empty()
+        || !surplus_primaries::nodes(run).is_empty()
 }
 
 /// Whether the document comes from a cluster of pengined. The daemon signs the node states that it writes.

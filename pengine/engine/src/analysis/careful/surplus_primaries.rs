@@ -5,12 +5,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::{Cluster, Role};
+use crate::model::{BanReason, Role, SchedulerState};
 
 /// The nodes of primaries that count as too many, because their anonymous clone runs on more nodes than it has instances.
-pub(super) fn nodes(cluster: &Cluster) -> BTreeSet<String> {
-    let resources = cluster.resources.iter().map(|(_, resource)| resource);
+pub(super) fn nodes(run: &SchedulerState<'_>) -> BTreeSet<String> {
+    let resources = run.cluster.resources.iter().map(|(_, resource)| resource);
     let surplus = resources.filter(|resource| resource.removed && resource.parent.is_some() && !resource.unique);
-    let primaries = surplus.filter(|instance| instance.role == Role::Promoted);
-    primaries.flat_map(|instance| &instance.active_on).map(|&node| cluster[node].name.clone()).collect()
+    let mut found = BTreeSet::new();
+    for primary in surplus.filter(|instance| instance.role == Role::Promoted) {
+        let names = primary.active_on.iter().map(|&node| &run[node].name);
+        // If a leftover primary came first, the serving one could be the one that is too many.
+        found.extend(names.filter(|name| !run.precautions.is_banned(BanReason::LeftoverPrimary, &primary.xml_id, name)).cloned());
+    }
+    found
 }

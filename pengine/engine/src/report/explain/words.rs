@@ -70,6 +70,9 @@ pub(super) fn precaution_text(reason: BanReason) -> &'static str {
         BanReason::Switchover => "a rebalance is moving the primary to another node",
         BanReason::DueRestart => "the primary has to restart there, and hands its role to a replica first",
         BanReason::Starting => "the replica there is still starting, and a promotion doesn't wait for that",
+        BanReason::LeftoverPrimary => {
+            "a probe has found it promoted there while another primary was serving, so it is demoted first"
+        }
         BanReason::ArrivingPartner => "a resource that it must stay apart from is migrating there",
         BanReason::RefusedMigration => "its live migration there was refused, and is not retried until a cleanup",
         BanReason::ColdStart => "the cluster has just started, and waits for the node of the last primary",

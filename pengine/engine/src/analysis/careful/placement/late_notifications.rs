@@ -42,7 +42,7 @@ impl Plan {
         for step in self.steps.iter_mut().filter(|step| !left_out.contains(&step.id)) {
             let StepWork::Call(call) = &mut step.work else { continue };
             for (list, primitive, node) in &unlisted {
-                call.unlist(list, primitive, node);
+                call.retain_listed(list, |other, place| (other, place) != (primitive, node));
             }
         }
         self.take_notifications(|step| !left_out.contains(&step.id) && step.call().is_some_and(AgentInput::tells_nothing));
@@ -87,7 +87,7 @@ impl Plan {
         }
     }
 
-    /// The plan without some steps that have to wait for an agent. Their `post` notifications about what a fencing implies come late instead.
+    /// The plan without some steps that have to wait for an agent. Their notifications about what a fencing implies come after it instead.
     /// No later plan would have them, because the fencing ends the node's histories (NODE-30).
     #[must_use]
     pub fn without_waiting(self, left_out: &BTreeSet<u32>) -> Self {
@@ -95,18 +95,25 @@ impl Plan {
         let fencings = fencings.filter(|step| !left_out.contains(&step.id)).filter_map(|step| Some((step.node()?, step.id)));
         let fencings = BTreeMap::from_iter(fencings);
         let (mut late, mut known) = (Vec::<PlanStep>::new(), BTreeSet::new());
-        for operation in ["demote", "stop"].into_iter().filter(|_| !fencings.is_empty()) {
+        let in_order = [("demote", false), ("demote", true), ("stop", false), ("stop", true)];
+        for (operation, is_post) in in_order.into_iter().filter(|_| !fencings.is_empty()) {
             for step in self.calls_of(Verb::Notify).filter(|step| left_out.contains(&step.id)) {
-                let call = step.call().filter(|call| call.is_post_notification() && call.notified_operation() == Some(operation));
+                let call = step
+                    .call()
+                    .filter(|call| call.is_post_notification() == is_post && call.notified_operation() == Some(operation));
                 let Some(nodes) = call.and_then(|call| call.parameter(&format!("CRM_meta_notify_{operation}_uname"))) else {
                     continue;
                 };
-                let inputs: Option<Vec<u32>> = nodes.split_whitespace().map(|node| fencings.get(node).copied()).collect();
-                let Some(mut inputs) = inputs.filter(|inputs| !inputs.is_empty()) else { continue };
-                if step.node().is_some_and(|node| !fencings.contains_key(node)) && known.insert((step.place(), operation, nodes))
-                {
+                let mut inputs = Vec::from_iter(nodes.split_whitespace().filter_map(|node| fencings.get(node).copied()));
+                let survives = step.node().is_some_and(|node| !fencings.contains_key(node));
+                if !inputs.is_empty() && survives && known.insert((step.place(), operation, is_post, nodes)) {
                     inputs.extend(late.iter().rfind(|earlier| earlier.place() == step.place()).map(|earlier| earlier.id));
-                    late.push(PlanStep { inputs, ..step.clone() });
+                    let mut step = PlanStep { inputs, ..step.clone() };
+                    // The same operation on other nodes is left out, so a later plan tells of it.
+                    if let StepWork::Call(call) = &mut step.work {
+                        call.retain_listed(operation, |_, node| fencings.contains_key(node));
+                    }
+                    late.push(step);
                 }
             }
         }
@@ -127,13 +134,13 @@ impl AgentInput {
         nodes.is_some_and(|nodes| nodes.trim().is_empty())
     }
 
-    /// Removes the instance of a primitive on a node from one of the lists of FENCE-67.
-    fn unlist(&mut self, list: &str, primitive: &str, node: &str) {
+    /// Keeps some instances in one of the lists of FENCE-67, by their primitives and nodes.
+    fn retain_listed(&mut self, list: &str, stays: impl Fn(&str, &str) -> bool) {
         let names = ["resource", "uname"].map(|part| format!("CRM_meta_notify_{list}_{part}"));
         let [Some(instances), Some(nodes)] = names.each_ref().map(|name| self.parameter(name)) else { return };
         let listed = instances.split_whitespace().zip(nodes.split_whitespace());
         let (instances, nodes): (Vec<&str>, Vec<&str>) =
-            listed.filter(|&(instance, place)| (base_name(instance), place) != (primitive, node)).unzip();
+            listed.filter(|&(instance, place)| stays(base_name(instance), place)).unzip();
         let [instances, nodes] = [instances, nodes].map(|words| words.join(" "));
         self.set_list(list, &Vec::from_iter(instances.split_whitespace()), &Vec::from_iter(nodes.split_whitespace()));
     }

@@ -15,6 +15,7 @@ mod avoidable;
 mod by_component;
 mod detour;
 mod fleet;
+mod followed_primaries;
 mod keeping;
 mod late_notifications;
 mod ledger;
@@ -41,6 +42,7 @@ pub use late_notifications::notification_list;
 use ledger::Ledger;
 pub use placer::MAKE_ROOM;
 pub use preemption::PREEMPTION;
+pub(super) use rolling::has_monitor;
 pub use slow_starts::UnawaitedStart;
 
 use crate::model::{ActionId, ActionKey, Cluster, NodeId, ResourceId, Role, Task};
@@ -114,14 +116,26 @@ impl Schedule<'_> {
             return None;
         }
         let mut fleet = Fleet::of(&self.run);
-        let (placed, blocked) = self.placed_with(&fleet);
+        let placed = self.placed_without_futile_moves(&mut fleet)?;
+        let primaries = followed_primaries::unforeseen(&fleet, &self.run, &placed.run);
+        if primaries.is_empty() {
+            return Some(placed);
+        }
+        // The second result is better only if its primaries are those that it was made for.
+        let mut fleet = Fleet::expecting(&self.run, &primaries);
+        let again = self.placed_without_futile_moves(&mut fleet);
+        again.filter(|again| followed_primaries::unforeseen(&fleet, &self.run, &again.run) == primaries).or(Some(placed))
+    }
+
+    fn placed_without_futile_moves(&self, fleet: &mut Fleet<'_>) -> Option<Self> {
+        let (placed, blocked) = self.placed_with(fleet);
         if blocked.is_empty() {
             return placed;
         }
         for unit in blocked {
             fleet.units[unit].may_displace = false;
         }
-        self.placed_with(&fleet).0
+        self.placed_with(fleet).0
     }
 
     /// Also returns the units that can't start, if healthy instances would make way in vain.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use petgraph::unionfind::UnionFind;
 
 use crate::cib::Score;
-use crate::model::{Cluster, Colocation, NodeId, ResourceId, Role, SchedulerState};
+use crate::model::{Cluster, Colocation, NodeId, ResourceId, SchedulerState};
 
 /// Single primitives that must share a node, each after those that it needs, and with their indices.
 pub(super) type Set = Vec<(ResourceId, Vec<usize>)>;
@@ -43,20 +43,6 @@ pub(super) fn foreseen_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Optio
             && assigned.and_then(|node| run.own_score(leaf, node)) <= own
     };
     run.cluster.healthy_node(leaf).filter(is_displaced).or(assigned)
-}
-
-/// The primitives of a resource that will have a role. A primary that keeps its node against the scheduler's own run also keeps its
-/// role, so the promotions of that run don't count.
-pub(super) fn foreseen_in_role(run: &SchedulerState<'_>, resource: ResourceId, role: Option<Role>) -> Vec<ResourceId> {
-    let mut leaves = run.cluster.leaves(resource);
-    let is_primary = |leaf: ResourceId| run[leaf].role == Role::Promoted;
-    let is_displaced = |leaf: ResourceId| is_primary(leaf) && foreseen_node(run, leaf) != run[leaf].assigned;
-    if role == Some(Role::Promoted) && leaves.iter().any(|&leaf| is_displaced(leaf)) {
-        leaves.retain(|&leaf| is_displaced(leaf) || is_primary(leaf) && run[leaf].next_role == Role::Promoted);
-    } else {
-        leaves.retain(|&leaf| role.is_none_or(|role| run[leaf].next_role == role));
-    }
-    leaves
 }
 
 fn has_displaced_launcher(run: &SchedulerState<'_>, guest: NodeId) -> bool {

@@ -186,7 +186,8 @@ fn is_proven(run: &SchedulerState<'_>, clone: ResourceId, home: &Home) -> bool {
     home.is_fixed || home.claim == Claim::Retiring || leaves_on(&run.cluster, clone, home.node).all(has_passed)
 }
 
-fn has_monitor(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
+/// Whether an instance has a monitor for its present role.
+pub(in crate::analysis::careful) fn has_monitor(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
     let is_promoted = run[leaf].role == Role::Promoted;
     let is_for_primary = |role: &str| ["Promoted", "Master"].iter().any(|word| word.eq_ignore_ascii_case(role));
     let mut monitors = run[leaf].ops.iter().filter(|op| op.task == Task::Monitor && op.enabled && op.interval_ms > 0);

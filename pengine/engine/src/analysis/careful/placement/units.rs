@@ -8,15 +8,16 @@ use rustc_hash::FxBuildHasher;
 
 use super::assignments::{Assignment, Claim};
 use super::fleet::{Amounts, Fleet, Home, Part, Partition, Partner, Spread, Unit, UnitKind, available_nodes};
-use super::modelling::{Modelled, Set, foreseen_in_role, foreseen_node};
+use super::followed_primaries::{OtherPrimaries, nodes_in_role};
+use super::modelling::{Modelled, Set, foreseen_node};
 use super::rebalance;
 use super::scores::{Row, Rows};
 use crate::analysis::record::FAILED_START;
 use crate::cib::Score;
-use crate::model::{ActionKey, Cluster, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task};
+use crate::model::{ActionKey, BanReason, Cluster, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task};
 use crate::place::promotion_score::agent_score;
 
-struct Builder<'c, 'r> {
+struct Builder<'c, 'r, 'p> {
     run: &'c SchedulerState<'r>,
     fleet: Fleet<'c>,
     modelled: BTreeSet<ResourceId>,
@@ -26,10 +27,16 @@ struct Builder<'c, 'r> {
     /// The index of each primitive's unit.
     owners: BTreeMap<ResourceId, usize>,
     rows: Rows,
+    primaries: &'p OtherPrimaries,
 }
 
 impl<'c> Fleet<'c> {
     pub fn of(run: &'c SchedulerState<'_>) -> Self {
+        Self::expecting(run, &OtherPrimaries::new())
+    }
+
+    /// The same, but some clones will have their primaries on other nodes than in the run.
+    pub fn expecting(run: &'c SchedulerState<'_>, primaries: &OtherPrimaries) -> Self {
         let (cluster, modelled) = (&run.cluster, Modelled::of(run));
         let (fleet, stored) = (Self::without_units(run), Assignment::all(cluster));
         let mut failed_starts: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -39,7 +46,8 @@ impl<'c> Fleet<'c> {
             }
         }
         let (owners, rows) = Default::default();
-        let mut builder = Builder { run, fleet, modelled: modelled.leaves(cluster), stored, failed_starts, owners, rows };
+        let mut builder =
+            Builder { run, fleet, modelled: modelled.leaves(cluster), stored, failed_starts, owners, rows, primaries };
         for set in &modelled.sets {
             builder.add_set(set);
         }
@@ -79,7 +87,7 @@ pub(super) fn needs_of(cluster: &Cluster, leaf: ResourceId, capacities: &[&str])
         .collect()
 }
 
-impl<'c> Builder<'c, '_> {
+impl<'c> Builder<'c, '_, '_> {
     fn cluster(&self) -> &'c Cluster {
         &self.run.cluster
     }
@@ -261,10 +269,12 @@ impl<'c> Builder<'c, '_> {
             home.has_part.push(is_active || stored.is_some());
             if is_active {
                 let is_stopping = resource.pending.as_ref().is_some_and(|pending| pending.task == Task::Stop);
+                let is_leftover =
+                    self.run.precautions.is_banned(BanReason::LeftoverPrimary, &resource.xml_id, &cluster[node].name);
                 home.is_active = true;
-                home.is_healthy &= cluster.healthy_node(leaf) == Some(node) && !is_stopping;
+                home.is_healthy &= cluster.healthy_node(leaf) == Some(node) && !is_stopping && !is_leftover;
                 home.is_starting |= resource.start_pending;
-                home.is_primary |= resource.role == Role::Promoted;
+                home.is_primary |= resource.role == Role::Promoted && !is_leftover;
                 home.is_outdated |= self.run.history.outdated.contains_key(&leaf);
                 home.is_fixed |= !resource.managed || resource.blocked;
             }
@@ -286,9 +296,9 @@ impl<'c> Builder<'c, '_> {
             if is_inside || colocation.keeps_domains_apart() || colocation.dependent_role.is_some() {
                 continue;
             }
-            let primaries = foreseen_in_role(run, colocation.primary, colocation.primary_role);
+            let nodes = nodes_in_role(run, colocation.primary, colocation.primary_role, self.primaries);
             let domain = |node| cluster.domain_of(node, &colocation.attribute);
-            let domains = BTreeSet::from_iter(primaries.into_iter().filter_map(|other| foreseen_node(run, other)).map(domain));
+            let domains = BTreeSet::from_iter(nodes.into_iter().map(domain));
             for (node, score) in cluster.nodes.ids().zip(scores.iter_mut()) {
                 *score = match (colocation.score == Score::INFINITY, domains.contains(&domain(node))) {
                     (true, false) => None,

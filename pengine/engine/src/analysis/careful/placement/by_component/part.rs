@@ -7,6 +7,7 @@ use std::sync::Arc;
 use smol_str::SmolStr;
 
 use super::super::fleet::{Amounts, Fleet, UnitKind};
+use super::super::followed_primaries::unforeseen;
 use super::super::ledger::Ledger;
 use super::FleetPlanner;
 use super::choices::Choice;
@@ -61,6 +62,10 @@ impl Prepared<'_> {
         let blocked = placed.as_ref().unwrap_or(self.schedule).blocked_units(&ledger);
         let others = free.map(|free| self.needs_of_others(&ledger, free));
         let placed = self.schedule.with_promotions_first(placed.as_ref().unwrap_or(self.schedule), ledger).or(placed);
+        // The units have to be placed again for these primaries, and the planner keeps only one model of each component.
+        if placed.as_ref().is_some_and(|placed| !unforeseen(self.fleet, &self.schedule.run, &placed.run).is_empty()) {
+            return None;
+        }
         let revised = self.schedule.revised_by(placed, &[Schedule::with_held_stops]);
         let mut schedule = match revised {
             Some(revised) => revised,
