@@ -251,3 +251,19 @@ fn a_lost_node_leaves_a_primary_and_its_address_alone() {
     expect(&cluster, "node online a --wait", 0, "");
     expect(&cluster, "explain -L --node-fail c", 0, "c is fenced. web stops, and stays down.\n");
 }
+
+/// The preference of web would turn db away from a, because the full node b seems to be left for it.
+#[test]
+fn a_dependent_keeps_no_database_off_the_only_node_with_room() {
+    let cluster = Cluster::of(
+        "node a utilization cpu=3\nnode b utilization cpu=0
+        primitive power stonith:fence_ipmilan pcmk_host_list=a,b
+        primitive db Stateful op monitor interval=9s op monitor interval=8s role=Promoted utilization cpu=1 meta target-role=Stopped
+        primitive web Dummy op monitor interval=10s utilization cpu=1
+        clone dbs db meta promotable=true
+        location home web 50: a
+        colocation apart -inf: web dbs:Promoted
+        property placement-strategy=balanced",
+    );
+    expect(&cluster, "resource start db --wait", 0, "db is promoted on a");
+}

@@ -6,6 +6,7 @@ use super::fleet::{Unit, UnitKind};
 use super::ledger::Ledger;
 use super::modelling::foreseen_node;
 use super::{primaries, rolling, slow_starts};
+use crate::cib::Score;
 use crate::model::{Cluster, NodeId, Pin, PinReason, Precautions, ResourceId, Role, SchedulerState};
 
 /// The precautions of a run, with all that the placer adds.
@@ -139,7 +140,11 @@ pub(super) fn are_met(precautions: &Precautions, run: &SchedulerState<'_>) -> bo
             return true;
         };
         let mut nodes = assigned.get(cluster[leaf].xml_id.as_str()).into_iter().flatten().copied();
-        if pin.reason == PinReason::Limited { nodes.all(|node| pin.nodes.contains(node)) } else { nodes.eq(&pin.nodes) }
+        if pin.reason != PinReason::Limited {
+            return nodes.eq(&pin.nodes);
+        }
+        let mut unused = pin.nodes.iter().filter(|&name| !nodes.clone().any(|node| node == name));
+        !unused.any(|name| is_kept_off_in_vain(run, leaf, name)) && nodes.all(|node| pin.nodes.contains(node))
     };
     // A reservation may keep a primitive on the node that the run has taken from it.
     let is_as_foreseen = |leaf: ResourceId| !cluster.competes(leaf) || foreseen_node(run, leaf) == cluster[leaf].assigned;
@@ -149,6 +154,17 @@ pub(super) fn are_met(precautions: &Precautions, run: &SchedulerState<'_>) -> bo
         && precautions.instance_counts.is_empty()
         && precautions.next_primaries.is_empty()
         && cluster.resources.ids().filter(|&leaf| cluster[leaf].is_primitive()).all(|leaf| is_met(leaf) && is_as_foreseen(leaf))
+}
+
+/// Whether a primitive stays down because its dependents have turned it away from a node with room. The scheduler heeds their preferences
+/// as long as any node is left, also a full one. With the ban from the full nodes, it ignores them.
+fn is_kept_off_in_vain(run: &SchedulerState<'_>, leaf: ResourceId, name: &str) -> bool {
+    let cluster = &run.cluster;
+    let is_turned_away =
+        |node| run.own_score(leaf, node).is_some() && cluster.allowed[leaf].score(node).is_some_and(Score::is_negative);
+    run.is_crowded_out(leaf)
+        && cluster.ancestry(leaf).any(|own| !cluster[own].with_this.is_empty())
+        && cluster.node_named(name).is_some_and(is_turned_away)
 }
 
 fn reason(ledger: &Ledger<'_>, at: usize) -> PinReason {

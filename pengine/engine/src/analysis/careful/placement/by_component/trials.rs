@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::super::fleet::Fleet;
+use super::super::followed_primaries::unforeseen;
 use super::super::units::needs_of;
 use super::super::{placer, primaries};
 use super::choices::has_room_for_all;
@@ -76,6 +77,8 @@ impl<'s> FleetTrials<'s> {
         let mut ledger = placer::place(&fleet, false);
         has_room_for_all(&ledger).then_some(())?;
         primaries::choose(&mut ledger);
-        Some(read(schedule.carry_out(&ledger).as_ref().unwrap_or(&schedule)))
+        let placed = schedule.carry_out(&ledger);
+        placed.as_ref().is_none_or(|placed| unforeseen(&fleet, &schedule.run, &placed.run).is_empty()).then_some(())?;
+        Some(read(placed.as_ref().unwrap_or(&schedule)))
     }
 }
