@@ -121,6 +121,11 @@ impl<'r> Event<'r> {
         self.outages.push(outage);
     }
 
+    /// Whether it is an incident, or has an outage that a failure has prolonged, such as a move whose start has failed.
+    pub(super) fn has_failure(&self) -> bool {
+        self.kind == EventKind::Incident || self.outages.iter().any(|outage| outage.is_after_failure)
+    }
+
     /// Each failed operation with its resource, node, name and end.
     pub(super) fn failures(&self) -> impl Iterator<Item = (&str, &str, &str, i64)> {
         self.causes.iter().filter_map(|cause| match &cause.what {

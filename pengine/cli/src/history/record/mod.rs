@@ -82,7 +82,9 @@ impl Record {
         format: Format,
     ) -> Result<(), CommandError> {
         let mut events = events::of(&self.entries);
-        events.retain(|event| event.is_wanted(query) && if event.kind == EventKind::Incident { incidents } else { changes });
+        events.retain(|event| {
+            event.is_wanted(query) && (incidents && event.has_failure() || changes && event.kind != EventKind::Incident)
+        });
         let gaps = self.gaps(query);
         gaps.iter().for_each(print_warning);
         if events.is_empty() && format == Format::Text {

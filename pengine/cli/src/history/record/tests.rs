@@ -49,6 +49,14 @@ fn each_incident_and_change_is_one_line_with_its_outages() {
 }
 
 #[test]
+fn the_incidents_include_the_outage_of_a_move_whose_start_has_failed() {
+    let record = record();
+    let times: Vec<i64> =
+        events::of(&record.entries).iter().filter(|event| event.has_failure()).map(|event| event.time).collect();
+    assert_eq!(times, [1000, 6000, 6002]);
+}
+
+#[test]
 fn downtime_counts_only_the_part_of_an_outage_that_lies_in_the_period() {
     let sums = |since, until| {
         let services = record().downtime(Query { since, until, ..Query::default() }, 6101, true).services;
