@@ -26,6 +26,7 @@ mod resource;
 mod selection;
 mod status;
 pub(super) mod steering;
+mod sudo;
 pub(super) mod table;
 mod ticket;
 mod wait;
@@ -204,6 +205,7 @@ impl Daemon {
         deadline: Option<Instant>,
     ) -> Result<(Reply, ReplyDetails), CommandError> {
         let mut client = if request.needs_write() { self.connect_to_change()? } else { self.connect_with_timeout()? };
+        let options = &*sudo::with_person(options);
         let failure = |error| failure_of(request.needs_write(), error);
         let Some(deadline) = deadline else { return client.ask_with(request, options).map_err(failure) };
         client.set_patience(Some(deadline.saturating_duration_since(Instant::now()).max(SHORTEST_PATIENCE)))?;
