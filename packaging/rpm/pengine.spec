@@ -240,6 +240,7 @@ fi
 /usr/lib/systemd/system/pengine-audit.service.d
 /usr/lib/systemd/system/pengine-console.service.d
 /usr/lib/systemd/system/sbd.service.d
+/usr/lib/systemd/system/corosync-qdevice.service.d
 /usr/share/man/man8/pengined.8.gz
 /usr/share/man/man8/pengine_dlm_fence.8.gz
 

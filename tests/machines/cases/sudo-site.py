@@ -68,5 +68,7 @@ def steps(site):
     refused(site, f"head -c -9 /shared/cluster.tar.bz2 >/root/cluster.tar.bz2; {restore}", "damaged")
     site.run("bob", f"cp /shared/cluster.tar.bz2 /root; {restore}")
     site.run("alice", f"{PAGE}; pengine configure apply /shared/cluster.crm --check")
+    for name in BOTH:
+        site.run(name, "systemctl is-enabled corosync && systemctl is-enabled pengined")
     site.expect([site.run(name, SETTINGS) for name in BOTH] == settings, "the settings differ")
     site.expect(not site.fenced(), f"fenced: {site.fenced()}")

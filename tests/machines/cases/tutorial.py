@@ -29,6 +29,11 @@ def hang_server(site):
     site.wait_for(node, "pengine explain server -L | tr -s ' \\n' ' ' | grep 'got no answer'")
 
 
+def end_corosync(site):
+    """A fenced node does this, and the quorum device's unit must not bring its vote back."""
+    site.run("bob", "systemctl stop pengined && corosync-cfgtool -H && sleep 12 && ! pidof corosync")
+
+
 def steps(site):
     boot(site, *BOTH)
     install_device(site, *BOTH)
@@ -47,3 +52,4 @@ def steps(site):
         lose_node(site, lambda name: site.machines("kill", name))
         lose_node(site, lambda name: site.machines("link", name, "down"))
         hang_server(site)
+        end_corosync(site)
