@@ -6,19 +6,33 @@ use super::placement::has_monitor;
 use crate::analysis::record::Entry;
 use crate::model::{NodeId, Places, ResourceId, Role, SchedulerState};
 
+/// How much the history says for a primary, the least first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Standing {
+    /// Only a probe has seen it.
+    Found,
+    /// It was found, and its monitor has succeeded. A leftover gets that far while it is unmanaged.
+    Monitored,
+    /// The cluster has promoted it, and it is serving.
+    Promoted,
+}
+
 /// The nodes of the primaries that have to give up their role, by primitive.
 pub(super) fn nodes(run: &SchedulerState<'_>) -> Places {
     let (cluster, mut found) = (&run.cluster, Places::new());
     for (_, clone) in cluster.resources.iter().filter(|(_, resource)| resource.promotable) {
         let Some(most) = clone.clone_config().map(|config| config.promoted_max as usize) else { continue };
         let primaries = || clone.children.iter().copied().filter(|&instance| cluster.role_of(instance) == Role::Promoted);
-        if primaries().count() <= most || primaries().filter(|&instance| is_serving(run, instance)).count() < most {
+        if primaries().count() <= most {
             continue;
         }
-        for leaf in primaries().flat_map(|instance| cluster.leaves(instance)).filter(|&leaf| cluster[leaf].managed) {
-            if let Some(node) = promoted_on(run, leaf).filter(|&node| was_only_probed(run, leaf, node)) {
-                found.entry(cluster[leaf].xml_id.clone()).or_default().insert(cluster[node].name.clone());
-            }
+        let standings = Vec::from_iter(primaries().filter_map(|instance| Some((instance, standing(run, instance)?))));
+        let is_outranked = |own: Standing| standings.iter().filter(|&&(_, other)| other > own).count() >= most;
+        let leftovers =
+            standings.iter().filter(|&&(_, own)| is_outranked(own)).flat_map(|&(instance, _)| cluster.leaves(instance));
+        for leaf in leftovers.filter(|&leaf| cluster[leaf].managed) {
+            let node = promoted_on(run, leaf).map(|node| cluster[node].name.clone());
+            found.entry(cluster[leaf].xml_id.clone()).or_default().extend(node);
         }
     }
     found
@@ -30,21 +44,23 @@ fn promoted_on(run: &SchedulerState<'_>, leaf: ResourceId) -> Option<NodeId> {
     (run[leaf].role == Role::Promoted && !run[leaf].failed && run[node].is_online_clean()).then_some(node)
 }
 
-fn was_only_probed(run: &SchedulerState<'_>, leaf: ResourceId, node: NodeId) -> bool {
-    let tells_no_more = |entry: Entry<'_>| entry.is_probe() || entry.is_pending() || entry.operation() == "notify";
-    run.history_on(leaf, node).is_some_and(|history| Entry::all_in(history).all(tells_no_more))
-}
-
-/// A promotion proves that only if there is no monitor to ask. Maintenance ends the monitors, and somebody may have changed the roles
-/// by hand meanwhile.
-fn is_serving(run: &SchedulerState<'_>, instance: ResourceId) -> bool {
-    run.cluster.leaves(instance).into_iter().all(|leaf| {
-        let Some(history) = promoted_on(run, leaf).and_then(|node| run.history_on(leaf, node)) else { return false };
-        let is_proof = |entry: Entry<'_>| {
-            entry.has_succeeded()
-                && entry.reported_role() == Some(Role::Promoted)
-                && (entry.interval_ms() > 0 || !entry.is_probe() && !has_monitor(run, leaf))
+/// None if it has failed, or if it was promoted and its monitor has not confirmed that. Maintenance ends the monitors, and somebody may
+/// have changed the roles by hand meanwhile.
+fn standing(run: &SchedulerState<'_>, instance: ResourceId) -> Option<Standing> {
+    let mut least = Standing::Promoted;
+    for leaf in run.cluster.leaves(instance) {
+        let history = run.history_on(leaf, promoted_on(run, leaf)?)?;
+        let is_monitored = Entry::all_in(history)
+            .any(|entry| entry.interval_ms() > 0 && entry.has_succeeded() && entry.reported_role() == Some(Role::Promoted));
+        let is_own_work = |entry: Entry<'_>| {
+            entry.interval_ms() == 0 && !entry.is_probe() && !entry.is_pending() && entry.operation() != "notify"
         };
-        Entry::all_in(history).any(is_proof)
-    })
+        least = least.min(match (Entry::all_in(history).any(is_own_work), is_monitored) {
+            (false, false) => Standing::Found,
+            (false, true) => Standing::Monitored,
+            (true, false) if has_monitor(run, leaf) => return None,
+            (true, _) => Standing::Promoted,
+        });
+    }
+    Some(least)
 }
