@@ -57,6 +57,7 @@ mod takeover;
 #[cfg(test)]
 mod tests;
 mod tickets;
+mod unproven_checks;
 mod unsupported;
 mod urgency;
 

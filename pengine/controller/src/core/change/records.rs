@@ -9,6 +9,8 @@ pub const INCIDENTS: &str = "incidents-";
 pub const FAILED_ALERT: &str = "failed-alert-";
 /// How the private attributes begin in which nodes compare the results of `validate-all`. The id of the primitive follows.
 pub const VALIDATION: &str = "validate-all-of-";
+/// How the attributes with the health checks begin that a running service has not passed yet. The id of the primitive follows.
+pub(in crate::core) const NEW_CHECKS: &str = "new-checks-";
 /// After how many milliseconds a node's watchdog resets it. The other records about the watchdog begin like this.
 pub(in crate::core) const WATCHDOG: &str = "#watchdog";
 /// Somebody has cleaned up the resource for which the node was fenced again and again.
@@ -36,6 +38,7 @@ pub fn is_own_record(name: &str) -> bool {
         pengine::readiness::CANNOT_RUN,
         pengine::votes::VOTES,
         pengine::fencing::LACKS_SBD,
+        NEW_CHECKS,
         VALIDATION,
     ];
     records.into_iter().any(|record| begins_like(name, record))

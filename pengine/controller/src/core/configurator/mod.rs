@@ -7,6 +7,7 @@ pub(super) mod guard;
 mod held_changes;
 mod monitor_settings;
 pub(super) mod own_settings;
+mod permanent_attributes;
 mod queue;
 pub(super) mod removal;
 mod replaced_agents;
@@ -34,6 +35,7 @@ use super::journal::{record_request, record_state_before};
 use super::members::changes::{forget_removed_nodes, note_quorum_panic};
 use super::members::restarts::awaited_daemons;
 use super::remotes::removal::check_removed_remotes;
+use super::unproven_checks::{changed_checks, note_changed_checks};
 use super::version_of;
 use super::{Address, Answer, Authority, Caller, Checks, CoreOutput, StartState, StateChange, Terms, Urgency};
 use crate::rejection::{Aftermath, Rejection, Risk, StuckRemoval};
@@ -42,6 +44,7 @@ pub(super) use drafting::{draft, smallest_draft};
 use guard::check_findings;
 use held_changes::HeldChanges;
 use monitor_settings::{changed_monitors, renew_monitors};
+pub(super) use permanent_attributes::set_permanent_attributes;
 use removal::{check_stoppable, missing_primitives};
 use replaced_agents::{forget_replaced_agents, new_agents};
 
@@ -364,6 +367,7 @@ impl Configurator {
         };
         let before = context.document.before(&draft);
         let (monitors, agents) = (changed_monitors(before, &draft.cib), new_agents(before, &draft.cib));
+        let checks = if monitors.is_empty() { Default::default() } else { changed_checks(before, &draft.cib) };
         let remotes = context.document.remotes().to_vec();
         if result.is_ok() {
             note_stop_order(context, &draft);
@@ -389,6 +393,7 @@ impl Configurator {
                 self.keep_requested_stops(context, &pending);
                 pending.reply(context, Ok(version));
                 forget_replaced_agents(context, &agents);
+                note_changed_checks(context, checks);
                 renew_monitors(context, &monitors);
                 // These two read the state of all nodes, and a patch changes no fence device and no node.
                 if !matches!(pending.change, ConfigurationChange::Patch { .. }) {

@@ -11,7 +11,6 @@ use super::notifications::note_success;
 use super::overtaken_notifications::refresh_if_overtaken;
 use super::runner::TransitionRunner;
 use super::shutdown::{allow_shutdowns_among, look_at_leaving_nodes_after};
-use super::unproven_checks::name_unproven_checks;
 use super::{ActionPlace, Executor};
 use crate::core::context::Context;
 use crate::core::fencing::{Fencer, FencerInput};
@@ -20,6 +19,7 @@ use crate::core::remotes::planning::allow_reconnection;
 use crate::core::remotes::record_maintenance;
 use crate::core::shared::{ActionKey, SharedChange};
 use crate::core::status_change::StatusChange;
+use crate::core::unproven_checks::name_unproven_checks;
 use crate::core::{Operation, RecurringKey, StateChange, Work, base_name};
 
 /// How many commands are open before further ones wait for a tick, which is due at once. A command needs several times the memory of

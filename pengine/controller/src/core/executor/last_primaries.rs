@@ -7,8 +7,8 @@ use pengine::cib::ElementRef;
 use pengine::record::{COLD_START, LAST_PRIMARY, is_bundle_node, nodes_with_attribute};
 use pengine::{Cib, base_name};
 
-use super::permanent_attributes::set_permanent_attributes;
 use crate::core::attributes::set_transient_attribute;
+use crate::core::configurator::set_permanent_attributes;
 use crate::core::context::Context;
 use crate::core::{CallResult, Operation};
 

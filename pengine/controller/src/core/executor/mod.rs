@@ -13,7 +13,6 @@ mod last_primaries;
 mod migrations;
 pub(super) mod notifications;
 mod overtaken_notifications;
-mod permanent_attributes;
 mod refusals;
 pub(super) mod removed_order;
 mod results;
@@ -22,7 +21,6 @@ mod running_parameters;
 mod shutdown;
 mod transitions;
 mod unfencing_cycles;
-mod unproven_checks;
 
 use std::collections::BTreeSet;
 

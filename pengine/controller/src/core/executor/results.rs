@@ -11,7 +11,6 @@ use super::last_primaries::note_promotion;
 use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
 use super::refusals::note_refusal;
-use super::unproven_checks::note_checked_monitor;
 use super::{ActionPlace, Executor, due_restarts};
 use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
@@ -21,6 +20,7 @@ use crate::core::remotes::connections::{counts, follow_result};
 use crate::core::remotes::silent_guests::launcher_to_restart;
 use crate::core::shared::{ActionKey, SharedChange};
 use crate::core::status_change::{SHUTDOWN_LOCK, StatusChange};
+use crate::core::unproven_checks::note_checked_monitor;
 use crate::core::{
     CallEnd, CallResult, Command, CoreOutput, Digests, Operation, RecordedResult, RecurringKey, ReportSource, StateChange, Work,
     WorkerReport, recording,

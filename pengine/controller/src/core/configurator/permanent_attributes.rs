@@ -2,12 +2,12 @@
 
 use pengine_control::{Change, Lifetime, NodeChange};
 
-use crate::core::configurator::{ConfigurationChange, ConfiguratorInput, PendingChange};
+use super::{ConfigurationChange, ConfiguratorInput, PendingChange};
 use crate::core::context::Context;
 use crate::core::{Caller, Terms};
 
 /// Sets or removes one attribute on some nodes, in one change of the configuration.
-pub(super) fn set_permanent_attributes(
+pub(in crate::core) fn set_permanent_attributes(
     context: &mut Context,
     name: &str,
     values: impl Iterator<Item = (String, Option<String>)>,

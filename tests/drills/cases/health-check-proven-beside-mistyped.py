@@ -1,0 +1,34 @@
+"""A mistyped check doesn't switch off a proven check of the same monitor.
+
+Situation: web has a command check that passes, and gets a check of the wrong port. Then it has to leave n1. On n2 it
+doesn't work, and the command check shows that.
+Right result: the start on n2 fails, and web ends up on n3, where it works.
+Rules: EXEC-40.
+"""
+
+NOT_UNDER_PACEMAKER = "it has no health checks"
+CONFIG = """
+node 1: n1
+node 2: n2
+node 3: n3
+primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
+primitive web ocf:drill:Trace op start timeout=4s op monitor interval=1s check-command="test ! -e /run/drill/broken"
+location first web 100: n1
+location second web 50: n2
+"""
+
+
+def is_recorded(c):
+    return "-unproven-checks" in c.ask("n2", "pengine configure show").output
+
+
+def steps(c):
+    c.start(web="n1")
+    c.admin("n2", "configure set web.monitor.check-port=9")
+    c.wait(lambda: is_recorded(c), "the new check is not recorded", within=15)
+    c.file("n2", "broken").touch()
+    c.admin("n2", "node standby n1")
+    c.wait("n2 web start done", "web doesn't move", within=15)
+    has_left = c.happens("n3 web start done", within=15)
+    c.attempt("n2", "pengine status")
+    c.expect(has_left, "web stays on n2, where it fails a check that it has passed on n1")
