@@ -26,6 +26,15 @@ def says(c, words, part, status=0):
     return result.output
 
 
+def await_pause(c):
+    """During an attempt to fence, the cluster can't foresee that a removal gets stuck, and finds out by trying."""
+    failure = "n. fence power reboot n3 fails"
+    # In each attempt, both nodes call the device twice.
+    end = (len(c.seen(failure)) // 4 + 1) * 4
+    c.wait(lambda: len(c.seen(failure)) >= end, "the fencing is not tried again")
+    c.watch(0.5)
+
+
 def steps(c):
     c.start(web="n3", mail="n1")
     c.may_fence("n3")
@@ -38,6 +47,7 @@ def steps(c):
     says(c, "explain batch", "assume that it succeeds")
     says(c, "resource cleanup web --wait", "may still run on n3", status=1)
     says(c, "explain n3", "has to be fenced")
+    await_pause(c)
     says(c, "resource delete web", "web would not stop, because it waits for the fencing of n3", status=1)
     c.expect("target-role" not in c.run("n1", "pengine configure show web"), "a refused removal has left web stopped")
 
