@@ -2,9 +2,9 @@
 //!
 //! It proves nothing in a case that the model doesn't cover, or if room is scarce. The simulations decide then.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use super::super::fleet::{Amounts, Fleet, UnitKind};
+use super::super::fleet::{Fleet, UnitKind};
 use super::super::ledger::Ledger;
 use super::super::placer;
 use super::FleetPlanner;
@@ -118,7 +118,6 @@ impl FleetPlanner {
                 ledger.put(instance, node);
             }
         }
-        let mut roomy = RoomyNodes::new();
         for &lost in &fleet.nodes {
             let (mark, guests) = (ledger.mark(), Vec::from_iter(ledger.guests(lost)));
             for &instance in &guests {
@@ -127,7 +126,7 @@ impl FleetPlanner {
             let units = Vec::from_iter(guests.iter().map(|&instance| ledger.get(instance).unit));
             let are_movable = units.iter().all(|&unit| fleet.units[unit].kind != UnitKind::Reserved);
             if !(are_movable
-                && (have_ample_room(&ledger, &guests, lost, &mut roomy)
+                && (have_ample_room(&ledger, &guests, lost)
                     || placer::fill_free_room(&mut ledger, units.into_iter(), |node| node != lost)))
             {
                 return false;
@@ -140,31 +139,14 @@ impl FleetPlanner {
 
 /// Each instance of a lost node takes room on one other node. So if each has as many nodes to go to as there are such instances, all
 /// find one, in whichever order and wherever the placer puts them. That is much cheaper to see than the best node for each.
-fn have_ample_room(ledger: &Ledger<'_>, guests: &[usize], lost: NodeId, roomy: &mut RoomyNodes) -> bool {
+fn have_ample_room(ledger: &Ledger<'_>, guests: &[usize], lost: NodeId) -> bool {
     let has_choice = |&instance: &usize| {
         let mut others = ledger.fleet.nodes.iter().filter(|&&node| node != lost && ledger.fits(instance, node, &[]));
-        least_choices(ledger, instance, lost, roomy) >= guests.len() || others.nth(guests.len() - 1).is_some()
+        others.nth(guests.len() - 1).is_some()
     };
     // A partner that moves, too, would close a whole domain, and not one node.
     let has_partner = |&instance: &usize| {
         ledger.unit(instance).partners.iter().any(|partner| guests.iter().any(|&other| ledger.get(other).unit == partner.unit))
     };
     guests.iter().all(has_choice) && !guests.iter().any(has_partner)
-}
-
-/// For some needs, at least so many nodes have room for them before any loss.
-type RoomyNodes = BTreeMap<Amounts, usize>;
-
-/// A lower limit for the number of nodes that an instance of a lost node could go to. Instances with the same needs share the count.
-fn least_choices(ledger: &Ledger<'_>, instance: usize, lost: NodeId, roomy: &mut RoomyNodes) -> usize {
-    let (unit, needs) = (ledger.unit(instance), &ledger.get(instance).needs);
-    let is_limited_by_domains = !unit.partners.is_empty() || unit.spread.is_some_and(|spread| spread.most < unit.count);
-    if is_limited_by_domains || unit.parts.iter().any(|part| part.scores.usual().flatten().is_none()) {
-        return 0;
-    }
-    let count = || ledger.fleet.nodes.iter().filter(|&&node| node != lost && ledger.has_room(needs, node, &[])).count();
-    let with_room = *roomy.entry(needs.clone()).or_insert_with(count);
-    // The lost node, those of its siblings, and those with a score of their own may be among them.
-    let exceptions: usize = unit.parts.iter().map(|part| part.scores.exceptional_nodes().count()).sum();
-    with_room.saturating_sub(unit.count + exceptions)
 }
