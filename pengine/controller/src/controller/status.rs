@@ -145,8 +145,8 @@ impl Status {
         status
     }
 
-    /// The order in which the scheduler places decides which of two equally urgent problems comes first, and which lack of room the
-    /// cause of an outage names first. This leaves both out.
+    /// Sorts the problems, and drops the causes of outages. Both depend on the order in which the scheduler places resources, and that
+    /// differs between an excerpt and a whole plan.
     fn without_traces_of_placing(mut self) -> Self {
         self.problems.sort_by(|one, other| one.text.cmp(&other.text));
         for problem in self.problems.iter_mut().filter(|problem| problem.kind == ProblemKind::Down) {

@@ -9,7 +9,7 @@ pub const INCIDENTS: &str = "incidents-";
 pub const FAILED_ALERT: &str = "failed-alert-";
 /// How the private attributes begin in which nodes compare the results of `validate-all`. The id of the primitive follows.
 pub const VALIDATION: &str = "validate-all-of-";
-/// How the attributes with the health checks begin that a running service has not passed yet. The id of the primitive follows.
+/// The prefix of the attributes that list the health checks which a running service has not passed yet. The primitive's id follows.
 pub(in crate::core) const NEW_CHECKS: &str = "new-checks-";
 /// After how many milliseconds a node's watchdog resets it. The other records about the watchdog begin like this.
 pub(in crate::core) const WATCHDOG: &str = "#watchdog";

@@ -30,7 +30,7 @@ impl ActionKey {
     }
 }
 
-/// An action that has not succeeded yet, and that is a `post` notification or comes before one.
+/// An action that has not succeeded yet, and that is a `post` or late notification, or comes before one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum OwedStep {
     /// It succeeds as soon as these inputs have.

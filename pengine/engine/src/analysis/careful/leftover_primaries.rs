@@ -6,12 +6,12 @@ use super::placement::has_monitor;
 use crate::analysis::record::Entry;
 use crate::model::{NodeId, Places, ResourceId, Role, SchedulerState};
 
-/// How much the history says for a primary, the least first.
+/// How strong a primary's claim to its role is, by its history. The weakest comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Standing {
     /// Only a probe has seen it.
     Found,
-    /// It was found, and its monitor has succeeded. A leftover gets that far while it is unmanaged.
+    /// A probe has found it, and its monitor has succeeded. An unmanaged leftover primary gets a monitor, too.
     Monitored,
     /// The cluster has promoted it, and it is serving.
     Promoted,

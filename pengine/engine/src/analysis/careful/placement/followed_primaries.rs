@@ -41,7 +41,7 @@ fn foreseen_in_role(run: &SchedulerState<'_>, resource: ResourceId, role: Option
     leaves
 }
 
-/// The clones that units follow by role, and whose primaries a run with the placer's choices has on other nodes than were foreseen.
+/// The primaries that end up on other nodes than the placer has expected. Only clones count that a unit follows by role.
 pub(super) fn unforeseen(fleet: &Fleet<'_>, run: &SchedulerState<'_>, placed: &SchedulerState<'_>) -> OtherPrimaries {
     let (cluster, mut found) = (&run.cluster, OtherPrimaries::new());
     let parts = fleet.units.iter().filter(|unit| unit.kind != UnitKind::Reserved).flat_map(|unit| &unit.parts);

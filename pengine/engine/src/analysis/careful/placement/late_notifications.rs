@@ -87,7 +87,7 @@ impl Plan {
         }
     }
 
-    /// The plan without some steps that have to wait for an agent. Their notifications about what a fencing implies come after it instead.
+    /// The plan without the steps that have to wait for an agent. Notifications about a fenced node's instances are kept, and follow the fencing.
     /// No later plan would have them, because the fencing ends the node's histories (NODE-30).
     #[must_use]
     pub fn without_waiting(self, left_out: &BTreeSet<u32>) -> Self {
