@@ -1,6 +1,6 @@
 //! Jobs: their limits, their results, and their timeouts.
 
-use pengine::config::{Config, Monitor, Promotion, Resource, secs};
+use pengine::config::{Config, Monitor, OnFail, Promotion, Resource, secs};
 use pengine::transition::Work;
 use pengine_controller::{Change, Controller, Error, Event, Outcome, Time};
 
@@ -131,6 +131,17 @@ fn a_monitor_whose_first_run_has_failed_goes_on_during_a_pause() {
     world.machines.log.clear();
     assert_eq!(world.run_for(secs(100)), NOTHING);
     assert_eq!(answer(&mut world, &[Outcome::Stopped]), ["stop vm on a", "start vm on a"]);
+}
+
+/// EXEC-4
+#[test]
+fn a_failed_monitor_returns_after_maintenance() {
+    let mut world =
+        World::running(three().resource(Resource::new("vm").monitor(Monitor::every(secs(10)).on_fail(OnFail::Ignore))));
+    assert_eq!(answer(&mut world, &[Outcome::failed("no answer")]), NOTHING);
+    assert_eq!(world.change(Change::maintenance("a", true)), NOTHING);
+    world.cluster.apply(world.now, Change::maintenance("a", false)).unwrap();
+    assert_eq!(world.until("monitor vm on a").work().node(), "a");
 }
 
 #[test]

@@ -133,7 +133,7 @@ impl StateChange {
             Self::RecurringCancelled { node, key } => {
                 let Ok(state) = section.node_state(node, None) else { return };
                 if let Some(history) = section.find_history(state, &key.resource, None) {
-                    section.remove_entry(history, &key.name());
+                    section.cancel_recurring(history, &key.name());
                 }
             }
             Self::Forgotten { primitives, node, what } => forget(section, primitives, node.as_deref(), *what),

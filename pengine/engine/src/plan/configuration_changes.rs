@@ -143,7 +143,7 @@ fn check_entries<'c>(run: &mut SchedulerState<'c>, node: NodeId, id: ResourceId,
         return;
     }
     for (index, entry) in entries.iter().enumerate() {
-        if !span.covers(index) {
+        if !span.covers(index) || entry.is_cancelled() {
             continue;
         }
         let recurring = entry.interval_ms() > 0;

@@ -87,6 +87,12 @@ impl<'c> Entry<'c> {
         self.result() == Some(EntryResult::Pending)
     }
 
+    /// Whether it is the failure of a monitor that no longer runs.
+    #[must_use]
+    pub fn is_cancelled(&self) -> bool {
+        self.decoded.is_cancelled()
+    }
+
     /// Whether the operation has failed.
     #[must_use]
     pub fn has_failed(&self) -> bool {

@@ -5,6 +5,7 @@ use rustc_hash::FxHashMap;
 use super::configured_nodes::ConfiguredNodes;
 use super::histories::{Histories, HistoryId, lists};
 use crate::cib::{Cib, ElementId, ElementRef, Tree, edit, is_true, parse_integer, xml_id};
+use crate::read::history::entry::CANCELLED;
 use crate::read::history::known::is_quiet;
 
 /// A value for digests that matches no parameters.
@@ -307,6 +308,16 @@ impl<'c> StatusSection<'c> {
     pub fn remove_entry(&mut self, history: HistoryId, id: &str) {
         if let Some(entry) = self.histories.entries(self.tree, history).by_id.remove(id) {
             self.tree.remove(entry);
+            self.updates += 1;
+        }
+    }
+
+    /// Records that the recurring operation with this key no longer runs. Its last failure stays.
+    pub fn cancel_recurring(&mut self, history: HistoryId, key: &str) {
+        self.remove_entry(history, key);
+        let failure = super::Entry::last_failure_in(self.history_element(history)).filter(|failure| failure.key() == key);
+        if let Some((entry, call)) = failure.map(|failure| (failure.element().element_id(), failure.call())) {
+            self.tree.set(entry, CANCELLED, &call.to_string());
             self.updates += 1;
         }
     }

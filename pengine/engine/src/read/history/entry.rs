@@ -83,6 +83,7 @@ pub(crate) struct HistoryEntry<'c> {
     pub restart_names: Option<&'c str>,
     /// The names of the private parameters.
     pub secure_names: Option<&'c str>,
+    cancelled_call: Option<&'c str>,
 }
 
 /// The attribute by which our controller marks a failed stop after a failed demotion. Its value is the entry's `call-id`, because a later
@@ -101,6 +102,10 @@ pub(crate) const AFTER_FAILED_PROBE: &str = "pengine-after-failed-probe";
 pub(crate) fn follows_failed_probe(entry: ElementRef<'_>) -> bool {
     entry.attr(AFTER_FAILED_PROBE).is_some_and(|call| entry.attr("call-id") == Some(call))
 }
+
+/// The same kind of mark for the last failure of a monitor that was cancelled since. That entry has to stay, and would otherwise say that
+/// the monitor still runs (EXEC-4).
+pub(crate) const CANCELLED: &str = "pengine-cancelled";
 
 impl<'c> HistoryEntry<'c> {
     /// Reads an `lrm_rsc_op`.
@@ -126,6 +131,7 @@ impl<'c> HistoryEntry<'c> {
                 b"op-secure-digest" => &mut entry.secure_digest,
                 b"op-force-restart" => &mut entry.restart_names,
                 b"op-secure-params" => &mut entry.secure_names,
+                b"pengine-cancelled" => &mut entry.cancelled_call,
                 b"last-rc-change" => {
                     entry.last_rc_change = parse_integer(value);
                     continue;
@@ -164,7 +170,13 @@ impl<'c> HistoryEntry<'c> {
             secure_digest: None,
             restart_names: None,
             secure_names: None,
+            cancelled_call: None,
         }
+    }
+
+    /// Whether it has the mark [`CANCELLED`].
+    pub fn is_cancelled(&self) -> bool {
+        self.cancelled_call.is_some() && self.cancelled_call == self.call_id
     }
 
     /// Returns the operation's key: `operation_key`, or the id if that is missing.

@@ -216,7 +216,7 @@ impl<'c> HistoryReader<'_, 'c> {
         let span = ActiveSpan::of(entries);
         for (index, entry) in entries.iter().enumerate() {
             let interval = entry.interval_ms();
-            if !span.covers(index) || interval == 0 || entry.op_status == Some("-1") {
+            if !span.covers(index) || interval == 0 || entry.op_status == Some("-1") || entry.is_cancelled() {
                 continue;
             }
             let key = entry.action_key(self.run);
