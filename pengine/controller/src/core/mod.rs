@@ -41,6 +41,7 @@ mod own_schema;
 mod process_exit;
 mod recording;
 mod recovery_trial;
+mod refreshed_primaries;
 mod rehearsal;
 mod rehearsed_agents;
 mod remotes;

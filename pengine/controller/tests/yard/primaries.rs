@@ -29,6 +29,25 @@ fn a_leftover_primary_is_demoted() {
     }
 }
 
+/// NODE-101: the host returns at the moment of a refresh, so that probes find both primaries.
+#[test]
+fn a_refresh_does_not_make_the_serving_primary_a_leftover() {
+    let plain = Resource::new("db").kind("db").monitor(secs(10)).promotable(Promotion::ByScore).instances(3);
+    for (index, db) in [database("db"), plain].into_iter().enumerate() {
+        for returning in ["a", "b", "c"] {
+            let mut sim = Sim::new(with_address(hosts(&["a", "b", "c"], 8).resource(db.clone())));
+            sim.set_member(returning, false);
+            sim.settled();
+            let serving = sim.primary("db").unwrap();
+            sim.hosts.get_mut(returning).unwrap().procs.insert("db".to_owned(), Phase::Primary);
+            sim.set_member(returning, true);
+            let story = sim.change(Change::refresh("db"));
+            assert!(!story.contains(&format!("demote db on {serving}")), "{index} {returning}: {story}");
+            assert_eq!(sim.primary("db"), Some(serving), "{index} {returning}: {story}");
+        }
+    }
+}
+
 /// The host `b` is full, and `mail` runs on `a`.
 fn full_host_with_primary(rule: impl Fn(ConfigBuilder) -> ConfigBuilder, primary: &str) -> Sim {
     let db = database("db").instances(2).clone_meta("resource-stickiness", 1);

@@ -13,6 +13,9 @@ pub const MIN_AVAILABLE: &str = "min-available";
 /// id follows.
 pub const AWAITS_TRIAL: &str = "#awaits-trial-";
 
+/// How the transient attribute begins that marks a serving primary whose history a refresh has dropped. Its primitive follows.
+pub const SERVING_PRIMARY: &str = "#serving-primary-";
+
 /// The settings of a clone.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct ReplicaRules<'c> {

@@ -27,7 +27,7 @@ use crate::core::journal::{record_outcome, record_request, record_state_before};
 use crate::core::members::restarts::postpone_cleanup;
 use crate::core::members::restarts::{clean_or_postpone, paused_nodes};
 use crate::core::recording::ORIGIN;
-use crate::core::{Answer, Caller, Document, Operation, StateChange};
+use crate::core::{Answer, Caller, Document, Operation, StateChange, refreshed_primaries};
 use crate::rejection::Rejection;
 use crate::verdict::TERMINATE;
 
@@ -53,10 +53,12 @@ pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Op
     changes
 }
 
-/// Ends what the cluster remembers of these primitives beside their histories, because a person takes them for repaired.
+/// Ends what the cluster remembers of these primitives beside their histories, because a person takes them for repaired. Only the
+/// serving primaries are remembered.
 pub(super) fn note_cleanup(context: &mut Context, primitives: &[String], node: Option<&str>) {
     context.tell(FencerInput::DevicesCleanedUp(primitives.to_vec()));
     forget_failed_starts(context, node, |primitive| primitives.iter().any(|known| known == primitive));
+    refreshed_primaries::remember(context, primitives);
     loops::note_cleanup(context, primitives, node);
     if node.is_none() {
         postpone_cleanup(context, primitives);

@@ -23,7 +23,7 @@ use crate::core::status_change::{SHUTDOWN_LOCK, StatusChange};
 use crate::core::unproven_checks::note_checked_monitor;
 use crate::core::{
     CallEnd, CallResult, Command, CoreOutput, Digests, Operation, RecordedResult, RecurringKey, ReportSource, StateChange, Work,
-    WorkerReport, recording,
+    WorkerReport, recording, refreshed_primaries,
 };
 
 /// Whether the actions that wait for an operation may begin (EXEC-7).
@@ -40,13 +40,13 @@ fn claim_result(context: &mut Context, node: &str, key: &RecurringKey) -> bool {
     context.commands.remove_delayed(node, key.clone()) || is_listed || context.counters.decisions == 0
 }
 
-/// A monitor whose first run has failed is in the history only as the last failure. It goes on until another operation cancels it.
+/// A monitor whose first run has failed is in the history only as the last failure. It goes on until it is cancelled.
 fn has_only_failed(context: &Context, node: &str, key: &RecurringKey) -> bool {
     let Some(history) = context.document.history(node, &key.resource) else { return false };
     let Some(failure) = Entry::last_failure_in(history).filter(|failure| failure.key() == key.name()) else { return false };
     let is_later = |entry: Entry<'_>| entry.interval_ms() == 0 && entry.operation() != "notify" && entry.call() > failure.call();
     let cancels = |other: &Operation| other.node == node && other.resource == key.resource && other.cancels_recurring();
-    !Entry::all_in(history).any(is_later) && !context.commands.operations().any(cancels)
+    !failure.is_cancelled() && !Entry::all_in(history).any(is_later) && !context.commands.operations().any(cancels)
 }
 
 impl Executor {
@@ -209,6 +209,7 @@ impl Executor {
         note_early_failure(context, &operation, &result);
         note_arrival(context, &operation, &result);
         note_promotion(context, &operation, &result);
+        refreshed_primaries::forget_after(context, &operation, &result);
         note_checked_monitor(context, &operation, &result);
         forget_finished_migrations(context, &operation, &result);
         follow_result(context, &operation, &result);

@@ -4,7 +4,8 @@
 
 use super::placement::has_monitor;
 use crate::analysis::record::Entry;
-use crate::model::{NodeId, Places, ResourceId, Role, SchedulerState};
+use crate::cib::ElementRef;
+use crate::model::{NodeId, Places, ResourceId, Role, SERVING_PRIMARY, SchedulerState};
 
 /// How strong a primary's claim to its role is, by its history. The weakest comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -13,7 +14,7 @@ enum Standing {
     Found,
     /// A probe has found it, and its monitor has succeeded. An unmanaged leftover primary gets a monitor, too.
     Monitored,
-    /// The cluster has promoted it, and it is serving.
+    /// The cluster has promoted it, and it is serving. Or it was serving when a refresh dropped its history.
     Promoted,
 }
 
@@ -49,18 +50,49 @@ fn promoted_on(run: &SchedulerState<'_>, leaf: ResourceId) -> Option<NodeId> {
 fn standing(run: &SchedulerState<'_>, instance: ResourceId) -> Option<Standing> {
     let mut least = Standing::Promoted;
     for leaf in run.cluster.leaves(instance) {
-        let history = run.history_on(leaf, promoted_on(run, leaf)?)?;
-        let is_monitored = Entry::all_in(history)
-            .any(|entry| entry.interval_ms() > 0 && entry.has_succeeded() && entry.reported_role() == Some(Role::Promoted));
+        let node = promoted_on(run, leaf)?;
+        if run[node].attribute(&format!("{SERVING_PRIMARY}{}", run[leaf].xml_id)).is_some() {
+            continue;
+        }
+        let history = run.history_on(leaf, node)?;
+        let own = Standing::of(history);
+        if own == Standing::Promoted && !is_monitored(history) && has_monitor(run, leaf) {
+            return None;
+        }
+        least = least.min(own);
+    }
+    Some(least)
+}
+
+fn is_monitored(history: ElementRef<'_>) -> bool {
+    Entry::all_in(history).any(|entry| entry.interval_ms() > 0 && reports_primary(&entry))
+}
+
+fn reports_primary(entry: &Entry<'_>) -> bool {
+    entry.has_succeeded() && entry.reported_role() == Some(Role::Promoted)
+}
+
+impl Standing {
+    /// That of a primary with this history.
+    fn of(history: ElementRef<'_>) -> Self {
         let is_own_work = |entry: Entry<'_>| {
             entry.interval_ms() == 0 && !entry.is_probe() && !entry.is_pending() && entry.operation() != "notify"
         };
-        least = least.min(match (Entry::all_in(history).any(is_own_work), is_monitored) {
-            (false, false) => Standing::Found,
-            (false, true) => Standing::Monitored,
-            (true, false) if has_monitor(run, leaf) => return None,
-            (true, _) => Standing::Promoted,
-        });
+        if Entry::all_in(history).any(is_own_work) {
+            Self::Promoted
+        } else if is_monitored(history) {
+            Self::Monitored
+        } else {
+            Self::Found
+        }
     }
-    Some(least)
+}
+
+/// The nodes of the primaries that no other one outranks. It gets the histories of one primitive, each with its node.
+#[must_use]
+pub fn serving_primaries<'c>(histories: impl Iterator<Item = (&'c str, ElementRef<'c>)>) -> Vec<&'c str> {
+    let primaries = histories.filter(|&(_, history)| Entry::last_in(history).is_some_and(|last| reports_primary(&last)));
+    let standings = Vec::from_iter(primaries.map(|(node, history)| (node, Standing::of(history))));
+    let best = standings.iter().map(|&(_, standing)| standing).max();
+    standings.into_iter().filter(|&(_, standing)| Some(standing) == best).map(|(node, _)| node).collect()
 }

@@ -39,6 +39,7 @@ pub use decision::{Decider, Decision, FenceReasons};
 pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed_promotion};
 pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
+pub use leftover_primaries::serving_primaries;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
 pub use placement::{
     AssignmentChange, AvoidableLoss, Doubts, HealthyPrimitive, MAKE_ROOM, PREEMPTION, Relocation, Triage, UnawaitedStart,
@@ -52,7 +53,7 @@ pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
-pub use crate::model::{ASSIGNED, AWAITS_TRIAL, MIN_AVAILABLE, SPREAD_MAX, SPREAD_OVER};
+pub use crate::model::{ASSIGNED, AWAITS_TRIAL, MIN_AVAILABLE, SERVING_PRIMARY, SPREAD_MAX, SPREAD_OVER};
 use crate::model::{BanReason, PinReason, Precautions, SchedulerState, Settings, Task};
 use crate::schedule::{Schedule, Snapshot, schedule, schedule_stored};
 
