@@ -53,14 +53,14 @@ pub(super) struct Partition<'c> {
 #[derive(Debug, Clone)]
 pub(super) struct Unit {
     pub kind: UnitKind,
-    /// Each comes after those that it needs.
-    pub parts: Vec<Part>,
+    /// Each comes after those that it needs. The copies of a unit share its parts and its homes, because a fleet may have to copy all units.
+    pub parts: Arc<[Part]>,
     /// How many instances it should have.
     pub count: usize,
     pub priority: i32,
     pub stickiness: Score,
     /// Where it is active or assigned.
-    pub homes: Vec<Home>,
+    pub homes: Arc<[Home]>,
     pub partners: Vec<Partner>,
     pub spread: Option<Spread>,
     /// How many instances a planned change has to leave serving.

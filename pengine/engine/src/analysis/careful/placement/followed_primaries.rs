@@ -44,7 +44,7 @@ fn foreseen_in_role(run: &SchedulerState<'_>, resource: ResourceId, role: Option
 /// The primaries that end up on other nodes than the placer has expected. Only clones count that a unit follows by role.
 pub(super) fn unforeseen(fleet: &Fleet<'_>, run: &SchedulerState<'_>, placed: &SchedulerState<'_>) -> OtherPrimaries {
     let (cluster, mut found) = (&run.cluster, OtherPrimaries::new());
-    let parts = fleet.units.iter().filter(|unit| unit.kind != UnitKind::Reserved).flat_map(|unit| &unit.parts);
+    let parts = fleet.units.iter().filter(|unit| unit.kind != UnitKind::Reserved).flat_map(|unit| unit.parts.iter());
     let colocations = parts.flat_map(|part| cluster.ancestry(part.leaf)).flat_map(|own| &cluster[own].this_with);
     let by_role = colocations.map(|&id| &cluster[id]).filter(|at| at.primary_role.is_some() && at.dependent_role.is_none());
     for clone in BTreeSet::from_iter(by_role.map(|at| cluster.top_of(at.primary))) {

@@ -242,7 +242,7 @@ impl<'f> Ledger<'f> {
     }
 }
 
-fn add(sums: &mut [i64], amounts: &[i64], factor: i64) {
+pub(super) fn add(sums: &mut [i64], amounts: &[i64], factor: i64) {
     for (sum, amount) in sums.iter_mut().zip(amounts) {
         *sum += factor * amount;
     }

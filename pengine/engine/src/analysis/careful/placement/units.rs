@@ -1,6 +1,7 @@
 //! Builds the placer's model from a finished run of the scheduler, whose code has computed the scores.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use petgraph::algo::kosaraju_scc;
 use petgraph::graphmap::DiGraphMap;
@@ -117,14 +118,14 @@ impl<'c> Builder<'c, '_, '_> {
             },
             failed_starts: failed_starts.copied().collect(),
             stickiness: leaves().fold(Score::ZERO, |sum, leaf| sum + cluster[leaf].stickiness.max(Score::ZERO)),
-            homes: Vec::new(),
+            homes: Arc::default(),
             partners: Vec::new(),
             spread: None,
             min_available: 0,
             migrates: kind == UnitKind::Single && leaves().all(|leaf| cluster[leaf].may_migrate && is_alone(leaf)),
             is_ordered_first: false,
             may_displace: true,
-            parts,
+            parts: parts.into(),
         }
     }
 
@@ -152,22 +153,24 @@ impl<'c> Builder<'c, '_, '_> {
         let mut unit = self.unit(UnitKind::Single, parts);
         let target = leaves.iter().find_map(|&leaf| cluster.migration_target(leaf));
         let present = leaves.iter().find_map(|&leaf| cluster[leaf].active_on.first().copied());
+        let mut homes = Vec::new();
         for node in BTreeSet::from_iter(self.stored_nodes(&unit).chain(present).chain(target)) {
             let mut home = self.home(&unit, &leaves, node);
             if target == Some(node) {
                 (home.is_fixed, home.is_active, home.claim) = (true, true, Claim::Assigned);
                 home.has_part = leaves.iter().map(|&leaf| cluster.is_active(leaf)).collect();
             }
-            unit.homes.push(home);
+            homes.push(home);
         }
         // Members that don't compete have no assignments. If they are the last to stop, they must not call off the move of the others.
-        if unit.homes.iter().any(|home| !home.is_active) {
-            for home in unit.homes.iter_mut().filter(|home| home.is_active && !home.is_fixed) {
+        if homes.iter().any(|home| !home.is_active) {
+            for home in homes.iter_mut().filter(|home| home.is_active && !home.is_fixed) {
                 if !leaves.iter().zip(&home.has_part).any(|(&leaf, &is_there)| is_there && cluster.competes(leaf)) {
                     home.claim = Claim::Leaving;
                 }
             }
         }
+        unit.homes = homes.into();
         self.push(unit, leaves);
     }
 
@@ -231,7 +234,9 @@ impl<'c> Builder<'c, '_, '_> {
         if let Some(node) = node {
             let mut home = self.home(&unit, &[leaf], node);
             home.is_fixed |= cluster.migration_target(leaf) == Some(node) || !cluster[node].is_available();
-            unit.homes.extend((home.has_part[0] || home.is_fixed).then_some(home));
+            if home.has_part[0] || home.is_fixed {
+                unit.homes = Arc::new([home]);
+            }
         }
         self.push(unit, [leaf]);
     }

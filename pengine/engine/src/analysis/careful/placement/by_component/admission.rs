@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use super::super::fleet::{Fleet, UnitKind};
-use super::super::ledger::Ledger;
+use super::super::fleet::{Amounts, Fleet, UnitKind};
+use super::super::ledger::{Ledger, add};
 use super::super::placer;
 use super::FleetPlanner;
 use super::choices::{Choice, has_room_for_all};
@@ -69,7 +69,8 @@ impl FleetPlanner {
         let excerpt = excerpt(&casts);
         let schedule = excerpt.prepare(Policy::Careful);
         let (cluster, fleet) = (&schedule.run.cluster, Fleet::of(&schedule.run));
-        let placed = BTreeSet::from_iter(fleet.units.iter().flat_map(|unit| &unit.parts).map(|part| &cluster[part.leaf].xml_id));
+        let placed =
+            BTreeSet::from_iter(fleet.units.iter().flat_map(|unit| unit.parts.iter()).map(|part| &cluster[part.leaf].xml_id));
         let mut primitives = cluster.resources.iter().map(|(_, resource)| resource).filter(|at| at.is_primitive());
         let is_covered = is_divisible(cluster, &schedule.run.diagnostics)
             && primitives.all(|at| at.managed && !at.removed && !at.failed && placed.contains(&at.xml_id))
@@ -137,16 +138,37 @@ impl FleetPlanner {
     }
 }
 
-/// Each instance of a lost node takes room on one other node. So if each has as many nodes to go to as there are such instances, all
-/// find one, in whichever order and wherever the placer puts them. That is much cheaper to see than the best node for each.
+/// Whether the instances of a lost node all find another one, in whichever order and wherever the placer puts them. That is much cheaper
+/// to see than the best node for each.
 fn have_ample_room(ledger: &Ledger<'_>, guests: &[usize], lost: NodeId) -> bool {
-    let has_choice = |&instance: &usize| {
-        let mut others = ledger.fleet.nodes.iter().filter(|&&node| node != lost && ledger.fits(instance, node, &[]));
-        others.nth(guests.len() - 1).is_some()
-    };
+    let mut all_needs = Amounts::from_iter(ledger.fleet.capacities.iter().map(|_| 0));
+    for &guest in guests {
+        add(&mut all_needs, &ledger.get(guest).needs, 1);
+    }
+    let has_choice = |&instance: &usize| has_more_nodes_than_others_fill(ledger, instance, lost, guests.len() - 1, &all_needs);
     // A partner that moves, too, would close a whole domain, and not one node.
     let has_partner = |&instance: &usize| {
         ledger.unit(instance).partners.iter().any(|partner| guests.iter().any(|&other| ledger.get(other).unit == partner.unit))
     };
     guests.iter().all(has_choice) && !guests.iter().any(has_partner)
+}
+
+/// To keep an instance off a node, the others have to put one of them there, and more of some capacity than the instance leaves free.
+/// They have only so many instances, and only their needs of each capacity.
+fn has_more_nodes_than_others_fill(ledger: &Ledger<'_>, instance: usize, lost: NodeId, others: usize, all_needs: &[i64]) -> bool {
+    /// All that they need of one capacity.
+    const WHOLE: i64 = 1 << 16;
+    let own = &ledger.get(instance).needs;
+    let mut shares_left = WHOLE * own.len() as i64;
+    let nodes = ledger.fleet.nodes.iter().filter(|&&node| node != lost && ledger.fits(instance, node, &[]));
+    for (filled, &node) in nodes.enumerate() {
+        let needed = own.iter().zip(ledger.free(node)).zip(all_needs).filter(|&((&own, _), &all)| own > 0 && all > 0);
+        // The shares are rounded down, which favours the others.
+        let Some(least) = needed.map(|((own, free), all)| (free - own).saturating_mul(WHOLE) / all).min() else { return true };
+        shares_left = shares_left.saturating_sub(least);
+        if filled >= others || shares_left < 0 {
+            return true;
+        }
+    }
+    false
 }

@@ -1,6 +1,7 @@
 //! The placer's model of one component, with the nodes and the capacities of the whole cluster.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use smol_str::SmolStr;
 
@@ -82,11 +83,11 @@ impl Model {
                 top: cluster[cluster.outermost_of(unit.parts[0].leaf)].id.as_str().into(),
                 primitives: unit.parts.iter().map(|part| cluster[part.leaf].xml_id.as_str().into()).collect(),
             });
-            for part in &mut unit.parts {
+            for part in Arc::make_mut(&mut unit.parts) {
                 part.needs = needs_of(cluster, part.leaf, &all_capacities);
                 part.scores = outer_scores(&part.scores, excerpt, &cast, hosts);
             }
-            for node in unit.homes.iter_mut().map(|home| &mut home.node).chain(&mut unit.failed_starts) {
+            for node in Arc::make_mut(&mut unit.homes).iter_mut().map(|home| &mut home.node).chain(&mut unit.failed_starts) {
                 *node = excerpt.outer(*node);
             }
             let of_partners = unit.partners.iter_mut().map(|partner| &mut partner.partition);

@@ -165,7 +165,7 @@ impl Prepared<'_> {
 pub(super) fn depends_on_others(fleet: &Fleet<'_>, excerpt: &Excerpt, run: &SchedulerState<'_>) -> bool {
     let (own, cluster) = (fleet.cluster, &run.cluster);
     let units = fleet.units.iter().filter(|unit| unit.kind != UnitKind::Reserved);
-    let placed = BTreeSet::from_iter(units.flat_map(|unit| &unit.parts).map(|part| own[part.leaf].xml_id.as_str()));
+    let placed = BTreeSet::from_iter(units.flat_map(|unit| unit.parts.iter()).map(|part| own[part.leaf].xml_id.as_str()));
     let mut others =
         cluster.resources.iter().filter(|(_, at)| at.is_primitive() && at.managed && !placed.contains(at.xml_id.as_str()));
     others.any(|(leaf, resource)| {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::super::fleet::Fleet;
+use super::super::fleet::{Fleet, Unit};
 use super::super::followed_primaries::unforeseen;
 use super::super::units::needs_of;
 use super::super::{placer, primaries};
@@ -58,16 +58,23 @@ impl<'s> FleetTrials<'s> {
             return (is_alone && is_final).then(|| read(&schedule));
         }
         let is_placed = cluster.resources.iter().all(|(id, at)| !at.is_primitive() || cluster.competes(id) || !at.managed);
-        let is_in_unit = |id| fleet.units.iter().flat_map(|unit| &unit.parts).any(|part| part.leaf == id);
+        let is_in_unit = |id| fleet.units.iter().flat_map(|unit| unit.parts.iter()).any(|part| part.leaf == id);
         // Anything else is placed by the loads of the nodes, unless it is sticky.
         let stays = |(id, at): (_, &Resource)| !at.is_primitive() || is_in_unit(id) || at.active_on == at.assigned.as_slice();
         (is_divisible(cluster, &schedule.run.diagnostics) && (is_placed || cluster.resources.iter().all(stays))).then_some(())?;
 
+        // The placer chooses for all that lack a node at once, so the edit may change the nodes that the others get.
+        let is_other = |resource: &Resource| resource.is_primitive() && !keys.contains(&definitions.key_of(&resource.xml_id));
+        let arrives = |resource: &Resource| resource.assigned.is_some_and(|node| !resource.active_on.contains(&node));
+        let lacks_node = |unit: &Unit| unit.homes.iter().filter(|home| home.is_healthy).count() < unit.count;
+        if fleet.units.iter().any(lacks_node) && all.resources.iter().any(|(_, resource)| arrives(resource) && is_other(resource))
+        {
+            return None;
+        }
+
         (fleet.preempts, fleet.makes_room) = (false, false);
-        for (leaf, resource) in all.resources.iter().filter(|(_, resource)| resource.is_primitive()) {
-            let Some(node) = resource.assigned.filter(|_| !keys.contains(&definitions.key_of(&resource.xml_id))) else {
-                continue;
-            };
+        for (leaf, resource) in all.resources.iter().filter(|(_, resource)| is_other(resource)) {
+            let Some(node) = resource.assigned else { continue };
             let node = cluster.node_named(&all[node].name)?;
             fleet.other_loads[node.index()] += 1;
             for (room, need) in fleet.rooms[node.index()].iter_mut().zip(needs_of(all, leaf, &fleet.capacities)) {
