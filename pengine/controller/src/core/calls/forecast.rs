@@ -17,7 +17,7 @@ use crate::core::context::Context;
 use crate::core::document::base_name;
 use crate::core::fencing::failures::fences_differently;
 use crate::core::rehearsal::{Rehearsal, attempt_to_connect};
-use crate::core::{Ask, Call, Checks, Core, Mode};
+use crate::core::{Ask, Call, Caller, Checks, Core, Mode};
 use crate::forecast::{Assumption, Obstruction, set_outcome, steps_of};
 use crate::rejection::Rejection;
 use crate::verdict::{Issue, IssueKind, Level, Verdict};
@@ -33,15 +33,18 @@ pub(super) struct Rehearsed<'c> {
     pub actions: Vec<Step>,
     /// The configuration before and after.
     pub views: [ConfigurationView; 2],
+    states: [State; 2],
     pub old: Observation,
     new: Observation,
     /// The outcome doesn't depend on promotion scores that only real agents know.
     is_predictable: bool,
 }
 
-/// What some requests of a caller lead to. Each is made when the cluster has carried out the one before.
-pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> Result<Forecast, Rejection> {
-    let tried = Rehearsed::of(core, call, asks)?;
+/// What some requests of a caller lead to. Each is made when the cluster has carried out the one before. Also returns the
+/// present status as text.
+pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> Result<(Forecast, String), Rejection> {
+    let mut tried = Rehearsed::of(core, call, asks)?;
+    let status = std::mem::take(&mut tried.old.status.text);
     let mut forecast = crate::forecast::of_actions(tried.actions.clone());
     forecast.problems = tried.problems();
     forecast.held_back = tried.held_back();
@@ -71,7 +74,7 @@ pub(super) fn forecast(core: &Core, call: &Call, aim: &Aim, asks: Vec<Ask>) -> R
     let assumed = assumptions::of(&tried, &forecast.awaited_remotes).into_iter().chain(of_saving);
     forecast.assumptions = assumed.map(|assumption| assumption.to_string()).collect();
     forecast.miss = tried.obstruction(aim, &forecast).map(|obstruction| obstruction.to_string());
-    Ok(forecast)
+    Ok((forecast, status))
 }
 
 impl<'c> Rehearsed<'c> {
@@ -86,13 +89,11 @@ impl<'c> Rehearsed<'c> {
             rehearsal.settle()?;
         }
         let actions = actions_of(&rehearsal, &changes);
-        let settings = core.context.engine_settings();
-        let views = [core, &rehearsal.core].map(|core| ConfigurationView::of(core.document().cib(), &settings));
-        let observe =
-            |core: &Core| Observation { status: core.overview().bare_status(), verdict: core.overview().verdict_for(&call.by) };
-        let (old, mut new) = (observe(core), observe(&rehearsal.core));
+        let (old, old_state, old_view) = observe(core, &call.by);
+        let (mut new, new_state, new_view) = observe(&rehearsal.core, &call.by);
+        let (views, states) = ([old_view, new_view], [old_state, new_state]);
         let is_predictable = adapt_to_rehearsal(&mut new.verdict, &actions);
-        Ok(Self { core, changes, calls, rehearsal, returning, actions, views, old, new, is_predictable })
+        Ok(Self { core, changes, calls, rehearsal, returning, actions, views, states, old, new, is_predictable })
     }
 
     fn hazard(&self) -> Result<Option<crate::forecast::Hazard>, Rejection> {
@@ -108,9 +109,8 @@ impl<'c> Rehearsed<'c> {
     }
 
     fn outcome(&self, forecast: &Forecast) -> Outcome {
-        let settings = self.core.context.engine_settings();
-        let [before, after] = [self.core, &self.rehearsal.core].map(|core| State::of(core.document().cib(), &settings));
-        let mut outcome = Outcome::between(&before, &after, &steps_of(forecast)).without_old_outages();
+        let [before, after] = &self.states;
+        let mut outcome = Outcome::between(before, after, &steps_of(forecast)).without_old_outages();
         // What only a probe finds, or an action that has begun already, is no effect of the change.
         let acted_on: BTreeSet<&String> = forecast.summary.iter().filter_map(|step| step.resource.as_ref()).collect();
         outcome.effects.retain(|effect| effect.kind.is_outage() || effect.resources.iter().any(|id| acted_on.contains(id)));
@@ -187,6 +187,11 @@ impl<'c> Rehearsed<'c> {
         let miss = judgement.miss.filter(|_| self.is_predictable)?;
         Some(Obstruction::Missed { miss, awaits_score: awaits_promotion_score(&self.new.verdict, &self.actions, &self.views[1]) })
     }
+}
+
+fn observe(core: &Core, by: &Caller) -> (Observation, State, ConfigurationView) {
+    let (status, state, view) = core.overview().status_for_forecast();
+    (Observation { status, verdict: core.overview().verdict_for(by) }, state, view)
 }
 
 fn actions_of(rehearsal: &Rehearsal<'_>, changes: &[Change]) -> Vec<Step> {

@@ -75,8 +75,8 @@ pub(super) fn answer_unrehearsed(core: &mut Core, address: Address, mut call: Ca
 
 fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Rejection> {
     if let Mode::Try(aim) = &call.mode {
-        let forecast = Box::new(forecast::forecast(core, call, aim, vec![call.what.clone()])?);
-        return Ok(Next::Answer(Answer::Forecast { status: core.overview().status_text("Current cluster status"), forecast }));
+        let (forecast, status) = forecast::forecast(core, call, aim, vec![call.what.clone()])?;
+        return Ok(Next::Answer(Answer::Forecast { status, forecast: Box::new(forecast) }));
     }
     stuck_move::rehearse(core, call)?;
     let (context, by) = (&mut core.context, &call.by);
@@ -100,7 +100,7 @@ fn carry_out(core: &mut Core, address: Address, call: &Call) -> Result<Next, Rej
             Answer::Document {
                 xml: write_xml(document.cib().root()),
                 version: document.version(),
-                forecast: forecast.map(Box::new),
+                forecast: forecast.map(|(forecast, _)| Box::new(forecast)),
             }
         }
         Ask::Change(change) => return changes::change(core, call, change),

@@ -1,7 +1,9 @@
 //! Completes the status of the CIB with what only the coordinator knows.
 
 use pengine::careful::Policy;
+use pengine::outcome::State;
 use pengine::report::{Chunk, Page, StatusOptions, document};
+use pengine::wanted::ConfigurationView;
 use pengine::{Snapshot, base_name};
 use pengine_control::{ClusterStatus, Failure, ResourceStatus};
 
@@ -17,12 +19,14 @@ impl Overview<'_> {
         ClusterStatus { text: self.text_of_status(&mut snapshot, "Cluster status"), ..status }
     }
 
-    /// The same without its text.
-    pub(in crate::core) fn bare_status(&self) -> ClusterStatus {
+    /// The same with another title, and what else a forecast compares. All of it comes from one reading of the document.
+    pub(in crate::core) fn status_for_forecast(&self) -> (ClusterStatus, State, ConfigurationView) {
         let settings = self.context.engine_settings();
-        self.status_without_text(
-            &Snapshot::read_under(self.context.document.cib(), &settings, Policy::Careful).with_all_failures().status(),
-        )
+        let snapshot = Snapshot::read_under(self.context.document.cib(), &settings, Policy::Careful);
+        let (state, mut snapshot) = (State::of_snapshot(&snapshot), snapshot.with_all_failures());
+        let status = self.status_without_text(&snapshot.status());
+        let text = self.text_of_status(&mut snapshot, "Current cluster status");
+        (ClusterStatus { text, ..status }, state, ConfigurationView::of_snapshot(snapshot))
     }
 
     pub(crate) fn status_without_text(&self, read: &document::ClusterStatus) -> ClusterStatus {
@@ -69,14 +73,6 @@ impl Overview<'_> {
     }
 
     /// The state as text, below a title.
-    pub(in crate::core) fn status_text(&self, title: &str) -> String {
-        let settings = self.context.engine_settings();
-        self.text_of_status(
-            &mut Snapshot::read_under(self.context.document.cib(), &settings, Policy::Careful).with_all_failures(),
-            title,
-        )
-    }
-
     fn text_of_status(&self, snapshot: &mut Snapshot<'_>, title: &str) -> String {
         let mut page = Page::doubting_lost_nodes();
         snapshot.write_status(&mut page, title, StatusOptions { pending: true, attributes: false, failures: false });

@@ -43,7 +43,14 @@ impl State {
     /// The state that a CIB records.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings) -> Self {
-        Self::in_cluster(cib, &Snapshot::read(cib, settings).run.cluster)
+        Self::of_snapshot(&Snapshot::read(cib, settings))
+    }
+
+    /// The same for a caller that has read the CIB.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_snapshot(snapshot: &Snapshot<'_>) -> Self {
+        Self::in_cluster(snapshot.run.cib, &snapshot.run.cluster)
     }
 
     /// The same from the model of that CIB, before any planning.

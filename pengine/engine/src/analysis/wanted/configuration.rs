@@ -57,7 +57,14 @@ impl ConfigurationView {
     /// Reads a CIB. It needs no status section.
     #[must_use]
     pub fn of(cib: &Cib, settings: &Settings) -> Self {
-        let mut run = Snapshot::read(cib, settings).run;
+        Self::of_snapshot(Snapshot::read(cib, settings))
+    }
+
+    /// The same for a caller that has read the CIB.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_snapshot(snapshot: Snapshot<'_>) -> Self {
+        let (cib, mut run) = (snapshot.run.cib, snapshot.run);
         constraints::read(&mut run);
         let mut view = Self::default();
         for id in run.cluster.all_resources() {
