@@ -94,6 +94,24 @@ fn of_a_cluster_with_watchdogs() {
     judge_all((0..6).map(|seed| Subject { name: format!("watchdogs-{seed}"), seed, cib: cib.clone() }));
 }
 
+/// Only the order in which the scheduler places the services decides their nodes, and that changes when a node is fenced.
+#[test]
+fn of_clusters_with_ties() {
+    let subject = |seed| {
+        let mut chance = fastrand::Rng::with_seed(seed);
+        let mut text =
+            "node a\nnode b\nnode c\nnode d\nprimitive fence stonith:fence_x params pcmk_host_list=a,b,c,d\n".to_owned();
+        text += &format!("rsc_defaults resource-stickiness={}\n", chance.choice([0, 1, 100]).unwrap());
+        for number in 0..chance.u8(4..10) {
+            let on_fail = chance.choice(["fence", "fence", "standby"]).unwrap();
+            text += &format!("primitive job{number} ocf:x:service op monitor interval=10s on-fail={on_fail}\n");
+        }
+        let cib = pengine::Cib::parse(pengine::crm_language::parse(&text).unwrap().0.to_xml()).unwrap();
+        Subject { name: format!("ties-{seed}"), seed, cib }
+    };
+    judge_all((0..sample::count("PENGINE_ANSWERS", 8)).map(subject));
+}
+
 #[test]
 fn of_random_clusters() {
     let first = sample::number_in("PENGINE_SEED").unwrap_or(0);

@@ -73,7 +73,12 @@ pub fn judge(subject: &Subject, chance: &mut Rng, found: &mut Findings) {
         nodes.iter().fold(causes.to_owned(), |causes, node| causes.replace(&format!("will move to {node}."), "will move."))
     };
     found.compare(&format!("{who} causes"), &without_target(&said.1), &without_target(&expected.1));
-    let [said, expected] = [said.2, expected.2].map(|commands| Vec::from_iter(commands.into_iter().map(without_node)));
+    let [mut said, mut expected] = [said.2, expected.2].map(|commands| Vec::from_iter(commands.into_iter().map(without_node)));
+    // Such a tie also decides which further resources a remedy moves, and those rank it.
+    if spelling == Unrelated {
+        said.sort();
+        expected.sort();
+    }
     found.compare(&format!("{who} remedies"), &said, &expected);
 }
 
@@ -161,7 +166,10 @@ fn add_meta<'p>(cib: &mut EditableCib, resource: ElementId, id: &str, pairs: imp
 
 /// With their low priority they are placed last, so they decide no tie of the others. They prefer one node, because a remedy that
 /// moves them would rightly rank lower.
+///
+/// The placer breaks ties by the load of all that runs, whatever its priority. So in a cluster with capacities they are stopped.
 fn add_unrelated(cib: &mut EditableCib, node: Option<&String>) {
+    let has_capacities = cib.root().descendants().any(|element| element.name() == "utilization");
     let [resources, constraints] = ["resources", "constraints"].map(|name| cib.section_mut(name));
     if let Some(node) = node {
         let location = [("id", "other-home"), ("rsc-pattern", "^other"), ("node", node), ("score", "INFINITY")];
@@ -173,6 +181,6 @@ fn add_unrelated(cib: &mut EditableCib, node: Option<&String>) {
             "primitive",
             &[("id", &id), ("class", "ocf"), ("provider", "x"), ("type", "other")],
         );
-        add_meta(cib, primitive, &id, [("priority", "-1")]);
+        add_meta(cib, primitive, &id, [("priority", "-1"), ("target-role", if has_capacities { "Stopped" } else { "Started" })]);
     }
 }

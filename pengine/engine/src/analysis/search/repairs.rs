@@ -17,6 +17,9 @@ use crate::model::Node;
 use crate::read::constraints;
 use crate::schedule::Snapshot;
 
+/// The meta-attributes with which people take a resource out of service.
+pub(super) const SWITCHES: [&str; 3] = ["target-role", "is-managed", "maintenance"];
+
 /// None of them takes back an event, because the question is what follows from it.
 pub(super) fn all(ties: &Ties<'_>, events: &Events) -> Vec<Candidate> {
     let mut found = cleanups(ties, events);
@@ -139,7 +142,7 @@ fn may_be_given_score(ties: &Ties<'_>, primitive: &str) -> bool {
 fn switches(resource: ElementRef<'_>) -> Vec<Candidate> {
     let Some(id) = resource.id().filter(|_| is_resource(resource.name())) else { return Vec::new() };
     let mut found = Vec::new();
-    for name in ["target-role", "is-managed", "maintenance"] {
+    for name in SWITCHES {
         let is_off = |value: &str| match name {
             "target-role" => !value.eq_ignore_ascii_case("started"),
             _ => is_true(value) == (name == "maintenance"),

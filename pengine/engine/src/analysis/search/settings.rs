@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::candidate::{Candidate, Kind, operations, pairs, pairs_in, set_meta, set_value};
+use super::repairs::SWITCHES;
 use super::ties::{Ties, below, failures, ids_in, is_device};
 use super::{Act, Aim};
 use crate::agent::{Need, SecretNames, has_need};
@@ -77,11 +78,13 @@ fn meta_attributes(element: &str) -> impl Iterator<Item = &'static KnownOption> 
 fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<Candidate> {
     let id = resource.id().unwrap_or_default();
     let mut found = Vec::new();
-    let may_go = |&(name, value): &(&str, &str)| name != "clone-max" || may_run_everywhere(ties, value);
+    // The repairs turn a switch for the resource that needs it. In a template, it would also be turned for all other users.
+    let is_open = |name: &str| resource.name() != "template" || !SWITCHES.contains(&name);
+    let may_go = |&(name, value): &(&str, &str)| is_open(name) && (name != "clone-max" || may_run_everywhere(ties, value));
     for (name, _) in pairs(resource, "meta_attributes").filter(may_go) {
         found.push(Candidate::new(Kind::Revision, format!("{id}.{name}"), set_value(resource, ValueList::Meta, name, None)));
     }
-    for option in meta_attributes(resource.name()) {
+    for option in meta_attributes(resource.name()).filter(|option| is_open(option.name)) {
         let present = ConfiguredResource::of(resource).value("meta_attributes", option.name);
         for value in values(option, present)
             .into_iter()
