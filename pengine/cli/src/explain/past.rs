@@ -49,8 +49,8 @@ impl Past {
     /// The past of a node, of a resource with its primitives, or of a remote node, which is both.
     pub fn of(situation: &Situation, node: Option<&str>, resource: Option<(&str, Vec<&str>)>) -> Result<Self, CommandError> {
         let (cib, now) = (&situation.cluster.cib, situation.cluster.settings.now);
-        let names = Vec::from_iter(resource.iter().flat_map(|(_, primitives)| primitives).copied().chain(node));
-        let Some(report) = recent_inputs(&situation.source, now, &names) else { return Ok(Self::default()) };
+        let primitives = resource.as_ref().map_or(&[][..], |(_, primitives)| primitives);
+        let Some(report) = recent_inputs(&situation.source, now, node, primitives) else { return Ok(Self::default()) };
         let is_live = situation.source.report().is_none();
         let sequence = Sequence::read(&report, (is_live && !situation.is_live_pacemaker()).then(|| cib.clone()), None)?;
         let (timeline, read) = (&sequence.timeline, &|at| sequence.text(at));

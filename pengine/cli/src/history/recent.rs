@@ -1,6 +1,6 @@
 //! The saved inputs that an explanation looks back on.
 
-use pengine::history::{ActionLog, LogEvent};
+use pengine::history::{ActionLog, Ending, LogEntry, LogEvent, Passage};
 use pengine_host::pacemaker::Report;
 
 use super::super::input::Source;
@@ -13,8 +13,8 @@ const LONGEST: i64 = 30 * 86_400;
 const MOST: usize = 60;
 
 /// All inputs of a report, or those of a running cluster around the last time that a node was fenced or one of some primitives was
-/// stopped. They only add to an answer, so a problem with them is no error.
-pub(crate) fn recent_inputs(source: &Source, now: i64, names: &[&str]) -> Option<Report> {
+/// stopped. They only add to an answer, so a problem with them is no error. There are none for primitives that nothing has disturbed.
+pub(crate) fn recent_inputs(source: &Source, now: i64, node: Option<&str>, primitives: &[&str]) -> Option<Report> {
     let Source::RunningCluster { socket } = source else {
         let read = Report::read(source.report()?);
         return read
@@ -24,8 +24,12 @@ pub(crate) fn recent_inputs(source: &Source, now: i64, names: &[&str]) -> Option
     let found = with_logs(&SocketArg::of(socket.clone()), Some(now.saturating_sub(LONGEST)), None);
     let mut report =
         found.inspect_err(|error| print_note(format_args!("earlier events are left out: {}", error.message))).ok()?;
-    let entries = report.action_logs.iter().flat_map(|(_, text)| ActionLog::parse(text));
-    let events = entries.filter(|entry| match &entry.event {
+    let entries = Vec::from_iter(report.action_logs.iter().flat_map(|(_, text)| ActionLog::parse(text)));
+    if node.is_none() && are_undisturbed(primitives, &entries) {
+        return None;
+    }
+    let names = Vec::from_iter(primitives.iter().copied().chain(node));
+    let events = entries.iter().filter(|entry| match &entry.event {
         LogEvent::Fencing(fencing) => fencing.action != "on" && names.contains(&&*entry.node),
         LogEvent::Operation(call) => {
             matches!(&*call.operation, "stop" | "demote") && names.contains(&pengine::base_name(&call.resource))
@@ -37,4 +41,23 @@ pub(crate) fn recent_inputs(source: &Source, now: i64, names: &[&str]) -> Option
     report.inputs.sort_by_key(|input| file_time(input).map_or(0, |time| time.abs_diff(focus)));
     report.inputs.truncate(MOST);
     Some(report)
+}
+
+/// Whether the log has the whole life of some primitives, from a probe to a start, and nothing in it that may have interrupted them.
+fn are_undisturbed(primitives: &[&str], entries: &[LogEntry]) -> bool {
+    let (mut is_probed, mut is_started) = (false, false);
+    for entry in entries {
+        match &entry.event {
+            LogEvent::Fencing(_) | LogEvent::Membership { change: Passage::Lost, .. } => return false,
+            LogEvent::Operation(call) if primitives.contains(&pengine::base_name(&call.resource)) => {
+                if call.result != Ending::Done || !matches!(&*call.operation, "monitor" | "start" | "promote" | "notify") {
+                    return false;
+                }
+                is_probed |= call.operation == "monitor" && call.interval_ms.is_none();
+                is_started |= call.operation == "start";
+            }
+            _ => {}
+        }
+    }
+    is_probed && is_started
 }
