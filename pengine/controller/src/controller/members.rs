@@ -24,6 +24,9 @@ pub(super) struct Members {
     fenced: BTreeSet<String>,
     #[serde(default)]
     pub(super) arrivals: Arrivals,
+    /// The core has been told what was reported, and each of its members has a worker. This saves comparing the lists after each input.
+    #[serde(skip)]
+    are_followed: bool,
 }
 
 impl Members {
@@ -74,7 +77,7 @@ impl State {
                 self.members.arrivals.add(&node.name, self.clock.now().monotonic_ms + wait_ms);
             }
         }
-        self.members.reported = Some(membership);
+        (self.members.reported, self.members.are_followed) = (Some(membership), false);
         self.follow_members().into_iter().for_each(|input| self.run(input));
         Ok(())
     }
@@ -105,6 +108,11 @@ impl State {
 
     /// The next input that brings the core and the workers closer to the reported members.
     pub(super) fn follow_members(&mut self) -> Option<Input> {
+        // By itself, the core only takes fenced nodes out of its members.
+        if self.members.are_followed && self.workers.by_node().len() == self.core.membership().members.len() {
+            return None;
+        }
+        self.members.are_followed = false;
         if let Some(membership) = self.untold_membership() {
             for node in membership.members.iter().filter(|node| !self.was_told_of(&node.name)).cloned().collect::<Vec<_>>() {
                 self.core.forget_histories_on(&node, self.members.arrivals.take(&node.name));
@@ -114,8 +122,9 @@ impl State {
             return Some(Input::Core(CoreInput::MembershipChanged(membership)));
         }
         let online = self.core.membership();
-        // This runs after each input, and both lists are sorted.
+        // Both lists are sorted.
         if self.workers.by_node().keys().eq(online.members.iter().map(|node| &node.name)) {
+            self.members.are_followed = self.members.reported == self.members.told;
             return None;
         }
         let names = BTreeSet::from_iter(online.members.iter().map(|node| &node.name));
@@ -164,6 +173,7 @@ impl State {
     /// The configuration has changed, and may have other nodes.
     pub(super) fn follow_configured_nodes(&mut self) {
         let before = std::mem::replace(&mut self.members.configured, Members::of(&self.core).configured);
+        self.members.are_followed = false;
         let Members { configured, reported, away, .. } = &mut self.members;
         if before != *configured {
             away.retain(|node, _| configured.contains(node));

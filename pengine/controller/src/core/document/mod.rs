@@ -9,6 +9,7 @@ use pengine::audit::Admission;
 pub use pengine::base_name;
 use pengine::careful::{Decider, Decision, FenceReasons};
 use pengine::cib::{ElementRef, Escaped, Patch, PieceIndex, TimeZone, write_xml};
+use pengine::fencing::FenceSetup;
 use pengine::record::{
     ConfiguredRemote, StatusSection, TicketStates, configured_remotes, guest_of, is_instance, is_made_for, ticket_states,
 };
@@ -55,6 +56,8 @@ pub struct Document {
     catalog: OnceLock<Arc<Catalog>>,
     /// It has none if each change has to be made on the whole configuration.
     pieces: OnceLock<Option<Arc<PieceIndex>>>,
+    /// The means of fencing, with the time in seconds since the epoch for which they were read. Each change drops them.
+    pub(super) fence_setup: OnceLock<(i64, Arc<FenceSetup>)>,
     pub(super) options: OptionValues,
 }
 
@@ -121,6 +124,7 @@ impl Document {
             allows_migration: OnceLock::new(),
             catalog: OnceLock::new(),
             pieces: OnceLock::new(),
+            fence_setup: OnceLock::new(),
             options,
         }
     }
@@ -138,6 +142,7 @@ impl Document {
     /// Sets the time zone for rules. It is not replicated: each node has that of its machine, and the coordinator's applies.
     pub fn set_time_zone(&mut self, zone: &TimeZone) {
         self.cib.set_time_zone(zone);
+        self.fence_setup.take();
         self.options = OptionValues::read(&self.cib, self.options.epoch_s());
     }
 
@@ -228,6 +233,11 @@ impl Document {
     pub fn histories(&self) -> impl Iterator<Item = (&str, ElementRef<'_>)> {
         node_states(&self.cib)
             .flat_map(|state| histories_in(state).map(move |history| (state.attr("uname").unwrap_or_default(), history)))
+    }
+
+    /// The histories on a node.
+    pub(super) fn histories_on(&self, node: &str) -> impl Iterator<Item = ElementRef<'_>> {
+        node_state(&self.cib, node).into_iter().flat_map(histories_in)
     }
 
     /// The history of a resource on a node.
@@ -326,6 +336,7 @@ impl Document {
     }
 
     fn count_updates(&mut self, count: usize) {
+        self.fence_setup.take();
         self.updates_left = self.updates_left.saturating_sub(count);
         if self.updates_left == 0 {
             self.replace(self.cib.without(|_| false));
@@ -361,6 +372,7 @@ impl Document {
         change(&mut section);
         section.finish();
         self.inputs = InputWriter::default();
+        self.fence_setup.take();
     }
 
     /// The document after a change of the state.

@@ -25,9 +25,9 @@ const MOST_DOUBLINGS_AFTER_START: u32 = 6;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Backoff {
     streaks: BTreeMap<ActionOnNode, Streak>,
-    /// No streak ends before this moment, in milliseconds.
-    #[serde(skip)]
-    all_last_until: u64,
+    /// When all streaks that have ended are forgotten next, in milliseconds.
+    #[serde(default)]
+    next_sweep_ms: u64,
     /// The actions that were planned lately, and never reached.
     unreached: BTreeSet<ActionOnNode>,
     /// Resources whose operations failed lately.
@@ -87,7 +87,7 @@ impl Backoff {
         now_ms: u64,
         longest_ms: u64,
     ) -> Option<Postponement> {
-        self.forget_old_streaks(now_ms, longest_ms);
+        self.forget_old_streaks(plan, now_ms, longest_ms);
         if self.streaks.is_empty() {
             self.unreached.clear();
         }
@@ -104,7 +104,8 @@ impl Backoff {
         let Some(until) = until else {
             self.postponed_until = None;
             self.repeated.clear();
-            self.unreached.extend(actions().map(name));
+            // Most probes wait for nothing, and there may be millions of them.
+            self.unreached.extend(actions().filter(|step| !step.is_probe() || !step.inputs.is_empty()).map(name));
             return None;
         };
         let is_new = self.postponed_until != Some(until);
@@ -116,12 +117,17 @@ impl Backoff {
         Some(Postponement { for_ms: until - now_ms, is_new })
     }
 
-    /// After a cold start there is a streak for each probe, so they are searched only when one may have ended.
-    fn forget_old_streaks(&mut self, now_ms: u64, longest_ms: u64) {
-        if now_ms > self.all_last_until {
+    /// After a cold start there is a streak for each probe. So most decisions look only at those of their own steps.
+    fn forget_old_streaks(&mut self, plan: &Plan, now_ms: u64, longest_ms: u64) {
+        if now_ms >= self.next_sweep_ms {
             self.streaks.retain(|_, streak| streak.lasts(now_ms, longest_ms));
-            let oldest = self.streaks.values().map(|streak| streak.last_ms).min().unwrap_or(now_ms);
-            self.all_last_until = oldest.min(now_ms) + LASTING_MS;
+            self.next_sweep_ms = now_ms + LASTING_MS;
+            return;
+        }
+        for action in plan.steps.iter().map(name) {
+            if self.streaks.get(&action).is_some_and(|streak| !streak.lasts(now_ms, longest_ms)) {
+                self.streaks.remove(&action);
+            }
         }
     }
 

@@ -19,6 +19,8 @@ const LEAST_PRIORITY: i32 = -INFINITE_PRIORITY;
 type Ready = (Reverse<i32>, usize);
 /// Such actions by the nodes that they need, the most urgent first.
 type Queues = BTreeMap<Option<Demand>, BTreeSet<Ready>>;
+/// Actions with their queues, the most urgent first.
+type Heads = BTreeMap<Ready, (Urgency, Option<Demand>)>;
 
 /// The state of an action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -44,6 +46,9 @@ pub struct TransitionRunner {
     /// The probes and first monitors that may start. They have less room, and must not keep the others from being seen.
     #[serde(default)]
     ready_routine: Queues,
+    /// The first action of each queue, so that a start need not look at the queues of all nodes. None if that has to be found out again.
+    #[serde(skip)]
+    heads: Option<Heads>,
     running: usize,
     done: usize,
     /// Why no new actions start, except notifications about finished ones.
@@ -76,6 +81,7 @@ impl TransitionRunner {
             dependents,
             ready: BTreeMap::new(),
             ready_routine: BTreeMap::new(),
+            heads: None,
             running: 0,
             done: 0,
             aborted: None,
@@ -96,11 +102,26 @@ impl TransitionRunner {
             return;
         }
         let (demand, urgency) = (Demand::of_step(&self.plan.steps[at]), urgency_of(&self.plan.steps[at]));
-        self.queues_mut(urgency).entry(demand).or_default().insert((Reverse(priority), at));
+        self.change_queue(urgency, demand, |waiting| {
+            waiting.insert((Reverse(priority), at));
+        });
     }
 
-    fn queues_mut(&mut self, urgency: Urgency) -> &mut Queues {
-        if urgency == Urgency::Routine { &mut self.ready_routine } else { &mut self.ready }
+    fn change_queue(&mut self, urgency: Urgency, demand: Option<Demand>, change: impl FnOnce(&mut BTreeSet<Ready>)) {
+        let queues = if urgency == Urgency::Routine { &mut self.ready_routine } else { &mut self.ready };
+        let waiting = queues.entry(demand.clone()).or_default();
+        let old_head = waiting.first().copied();
+        change(waiting);
+        let new_head = waiting.first().copied();
+        if new_head.is_none() {
+            queues.remove(&demand);
+        }
+        if let Some(heads) = self.heads.as_mut().filter(|_| old_head != new_head) {
+            if let Some(old) = old_head {
+                heads.remove(&old);
+            }
+            heads.extend(new_head.map(|new| (new, (urgency, demand))));
+        }
     }
 
     /// The transition's number.
@@ -140,6 +161,7 @@ impl TransitionRunner {
         }
         self.aborted = Some(cause.to_owned());
         self.ready_routine.clear();
+        self.heads = None;
         let ready = std::mem::take(&mut self.ready);
         for (queue, mut waiting) in ready {
             waiting.retain(|&(Reverse(priority), at)| self.only_notifies(priority, at));
@@ -154,6 +176,7 @@ impl TransitionRunner {
         self.abort(cause);
         self.is_halted = true;
         self.ready.clear();
+        self.heads = None;
     }
 
     /// Whether a transition that has not started would begin an action that `counts`. Its actions may all wait for one that it doesn't have.
@@ -232,38 +255,26 @@ impl TransitionRunner {
 
     /// Starts the most urgent action that may start, and returns its index.
     pub fn start_next(&mut self, load: &Load) -> Option<usize> {
-        let mut first: Option<(Ready, Urgency, &Option<Demand>)> = None;
-        for (urgency, queues) in [(Urgency::Recovery, &self.ready), (Urgency::Routine, &self.ready_routine)] {
-            for (demand, waiting) in queues {
-                if let Some(&next) = waiting.first()
-                    && first.is_none_or(|(known, ..)| next < known)
-                    && demand.as_ref().is_none_or(|demand| match (urgency, next.0) {
-                        (Urgency::Routine, Reverse(priority)) if priority > LEAST_PRIORITY => {
-                            load.has_room_for_awaited(demand, &self.limits)
-                        }
-                        _ => load.has_room(demand, urgency, &self.limits),
-                    })
-                {
-                    first = Some((next, urgency, demand));
-                }
+        let heads = self
+            .heads
+            .get_or_insert_with(|| heads_of([(Urgency::Recovery, &self.ready), (Urgency::Routine, &self.ready_routine)]));
+        let has_room = |Reverse(priority): Reverse<i32>, urgency: Urgency, demand: &Demand| {
+            if urgency == Urgency::Routine && priority > LEAST_PRIORITY {
+                load.has_room_for_awaited(demand, &self.limits)
+            } else {
+                load.has_room(demand, urgency, &self.limits)
             }
-        }
-        let (next, urgency, queue) = first?;
-        self.take(next, urgency, &queue.clone());
-        let (_, at) = next;
+        };
+        let (&next, (urgency, demand)) = heads
+            .iter()
+            .find(|(next, (urgency, demand))| demand.as_ref().is_none_or(|demand| has_room(next.0, *urgency, demand)))?;
+        let (urgency, demand, (_, at)) = (*urgency, demand.clone(), next);
+        self.change_queue(urgency, demand, |waiting| {
+            waiting.remove(&next);
+        });
         self.states[at] = ActionState::Running;
         self.running += 1;
         Some(at)
-    }
-
-    fn take(&mut self, next: (Reverse<i32>, usize), urgency: Urgency, queue: &Option<Demand>) {
-        let queues = self.queues_mut(urgency);
-        if let Some(waiting) = queues.get_mut(queue) {
-            waiting.remove(&next);
-            if waiting.is_empty() {
-                queues.remove(queue);
-            }
-        }
     }
 
     /// Ends an action. Actions that wait for it may start if it succeeded.
@@ -288,6 +299,16 @@ impl TransitionRunner {
             }
         }
     }
+}
+
+fn heads_of(all: [(Urgency, &Queues); 2]) -> Heads {
+    let mut heads = Heads::new();
+    for (urgency, queues) in all {
+        for (demand, waiting) in queues {
+            heads.extend(waiting.first().map(|&first| (first, (urgency, demand.clone()))));
+        }
+    }
+    heads
 }
 
 fn urgency_of(step: &PlanStep) -> Urgency {

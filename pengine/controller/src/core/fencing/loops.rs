@@ -23,8 +23,8 @@ const OVER_S: i64 = 15 * 60;
 
 /// The primitive whose stop has failed on a node.
 pub(super) fn failed_stop(context: &Context, target: &str) -> Option<String> {
-    let failed = context.document.histories().filter(|&(node, history)| node == target && has_failed_stop(history));
-    failed.filter_map(|(_, history)| history.id()).map(base_name).min().map(str::to_owned)
+    let failed = context.document.histories_on(target).filter(|&history| has_failed_stop(history));
+    failed.filter_map(ElementRef::id).map(base_name).min().map(str::to_owned)
 }
 
 /// The action for a node on which this stop has failed.

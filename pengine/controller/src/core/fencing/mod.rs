@@ -23,6 +23,7 @@ pub(super) mod steps;
 mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use pengine::careful::FenceOrder;
 use pengine::fencing::FenceSetup;
@@ -362,7 +363,15 @@ impl Fencer {
     }
 }
 
-pub(super) fn fence_setup(context: &Context) -> FenceSetup {
+/// The means of fencing. Reading them costs as much as all nodes, and the steps of one fencing ask several times.
+pub(super) fn fence_setup(context: &Context) -> Arc<FenceSetup> {
+    let (now, read) = (context.now.epoch_s, || Arc::new(read_fence_setup(context)));
+    // The members need no comparison, because each change of them changes the document.
+    let (read_at, setup) = context.document.fence_setup.get_or_init(|| (now, read()));
+    if *read_at == now { Arc::clone(setup) } else { read() }
+}
+
+fn read_fence_setup(context: &Context) -> FenceSetup {
     let (document, catalog) = (&context.document, context.document.catalog());
     // The other resources count only for the priorities of the nodes.
     let needs_all = catalog.locates_fence_devices || document.named_option(&["priority-fencing-delay"]).is_some();

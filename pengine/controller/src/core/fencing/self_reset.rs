@@ -19,7 +19,7 @@ use crate::core::change::records::WATCHDOG;
 use crate::core::context::Context;
 use crate::core::shared::{Deadline, FencingChange, SharedChange};
 use crate::core::status_change::node_states;
-use crate::core::{Agent, AgentCall, AgentClass, CallId, Document, StateChange};
+use crate::core::{Agent, AgentCall, AgentClass, CallId, StateChange};
 use crate::rejection::Rejection;
 
 /// Whether a node may be fenced by its watchdog.
@@ -47,8 +47,12 @@ pub fn watchdog_problem(cib: &Cib, epoch_s: i64, node: &str, watchdog_ms: Option
 }
 
 /// After how many milliseconds the nodes' watchdogs reset them, as far as they have told.
-fn watchdog_timeouts(document: &Document) -> BTreeMap<String, u64> {
-    let states = node_states(document.cib());
+fn watchdog_timeouts(context: &Context) -> BTreeMap<String, u64> {
+    // The search reads all attributes of all nodes. Only daemons have watchdogs, and only in a cluster do they remember those of others.
+    if !context.settings.has_cluster && context.members.watchdogs().is_empty() {
+        return BTreeMap::new();
+    }
+    let states = node_states(context.document.cib());
     let timeout = |state: pengine::cib::ElementRef<'_>| {
         let mut attributes = state.children_named("transient_attributes").flat_map(|at| at.descendants());
         let timeout = attributes.find(|at| at.attr("name") == Some(WATCHDOG))?.attr("value")?;
@@ -77,9 +81,9 @@ impl Fencer {
 /// Changes the membership, and keeps the watchdogs' timeouts. Online nodes have just told theirs. For others the last one
 /// counts.
 pub(in crate::core) fn change_membership(context: &mut Context, change: StateChange) {
-    let before = watchdog_timeouts(&context.document);
+    let before = watchdog_timeouts(context);
     context.change_state(change);
-    let after = watchdog_timeouts(&context.document);
+    let after = watchdog_timeouts(context);
     let (there, told) = (context.members.online(), context.members.watchdogs());
     let is_wanted = |node: &String| if there.has(node) { told.get(node) } else { before.get(node) };
     let nodes = before.keys().chain(told.keys());
@@ -102,7 +106,7 @@ fn obstacle_in_corosync(context: &Context, watchdog_ms: u64) -> Option<WatchdogO
 
 /// Records these obstacles in the state, where all programs can see them before a node is lost.
 pub(in crate::core) fn note_watchdog_obstacles(context: &mut Context) {
-    for (node, watchdog_ms) in watchdog_timeouts(&context.document) {
+    for (node, watchdog_ms) in watchdog_timeouts(context) {
         let value = obstacle_in_corosync(context, watchdog_ms).map(|obstacle| obstacle.name().to_owned());
         if context.document.attributes(&node).get(WatchdogObstacle::ATTRIBUTE) != value.as_ref() {
             context.change_state(StateChange::Attribute { node, name: WatchdogObstacle::ATTRIBUTE.to_owned(), value });
@@ -187,7 +191,7 @@ fn watchdog_ms(context: &Context, target: &str) -> Result<u64, String> {
     if !is_covered(cib, epoch_s, target) {
         return Err(format!("no {WATCHDOG_AGENT} device covers {target}"));
     }
-    let timeouts = watchdog_timeouts(&context.document);
+    let timeouts = watchdog_timeouts(context);
     // A daemon doesn't run without its watchdog, so that of an unseen node counts, too. It is like those of the others, or
     // at most as slow as the option says (STON-9).
     let may_have_one = context.shared.fencing.daemon(target).is_none_or(|daemon| daemon.has_watchdog);

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::cib::ElementRef;
 use pengine_control::Happening;
 
-use super::losses::{records_of_lost, review_losses};
+use super::losses::{nodes_with_possible_records, records_of_lost, review_losses};
 use super::missed_changes::repeat_missed_changes;
 use super::restarts::{end_pauses_of_lost_nodes, lose_member, review_waits};
 use crate::core::configurator::ConfiguratorInput;
@@ -39,7 +39,7 @@ pub(in crate::core) fn follow_membership(context: &mut Context) {
     if is_fencing_off(context) && has_lost_node(context) {
         context.tell(ExecutorInput::DecideNotBefore(context.now.monotonic_ms + RETURN_MS));
     }
-    let losses = records_of_lost(context);
+    let (losses, earlier) = (records_of_lost(context), nodes_with_possible_records(context));
     for gone in context.document.online_members() {
         if !context.members.online().has(&gone.name) {
             context.journal.note_event();
@@ -49,7 +49,7 @@ pub(in crate::core) fn follow_membership(context: &mut Context) {
     let coordinator = context.settings.node_id.clone();
     change_membership(context, StateChange::Members { membership: context.members.online().clone(), coordinator });
     repeat_missed_changes(context);
-    review_losses(context, losses);
+    review_losses(context, losses, earlier);
     review_waits(context);
     let has_quorum = context.members.online().quorum;
     context.members.without_quorum_since.take_if(|_| has_quorum);

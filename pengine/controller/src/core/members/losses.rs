@@ -30,23 +30,30 @@ pub(super) fn records_of_lost(context: &Context) -> Vec<(String, LossRecord)> {
     };
     let record = |node: String| {
         let begun = context.commands.operations().filter(|operation| operation.node == node || operation.is_migration());
-        let had = context.document.histories().filter(|&(at, history)| at == node && !LossRecord::shows_stopped(history));
-        let names = begun.map(|operation| operation.resource.as_str()).chain(had.filter_map(|(_, history)| history.id()));
+        let had = context.document.histories_on(&node).filter(|&history| !LossRecord::shows_stopped(history));
+        let names = begun.map(|operation| operation.resource.as_str()).chain(had.filter_map(|history| history.id()));
         let under_way = names.map(|name| base_name(name).to_owned()).chain(unseen.iter().cloned()).collect();
         (node, LossRecord { term: context.commands.last().term(), under_way })
     };
     lost.into_iter().map(record).collect()
 }
 
-/// Adds these records, and confirms or removes the earlier ones.
-pub(super) fn review_losses(context: &mut Context, new: Vec<(String, LossRecord)>) {
+/// The nodes that may have a record before the document gets a new membership. Only a node that is away has one: it loses it when it
+/// returns. A new coordinator has not seen that happen, so it suspects all.
+pub(super) fn nodes_with_possible_records(context: &Context) -> Vec<String> {
+    let is_new = !matches!(context.members.continuity, Continuity::Unbroken);
+    let absent = node_states(context.document.cib()).filter(|state| is_new || state.attr("crmd") != Some("online"));
+    absent.filter_map(|state| state.attr("uname")).map(str::to_owned).collect()
+}
+
+/// Adds these records, and confirms or removes the earlier ones of some nodes.
+pub(super) fn review_losses(context: &mut Context, new: Vec<(String, LossRecord)>, nodes: Vec<String>) {
     let term = context.commands.last().term();
     let last_term = match std::mem::take(&mut context.members.continuity) {
         Continuity::Unbroken => Some(term),
         Continuity::After { term, .. } => Some(term),
         Continuity::Broken => None,
     };
-    let nodes = Vec::from_iter(node_states(context.document.cib()).filter_map(|state| state.attr("uname")).map(str::to_owned));
     for node in nodes {
         let Some(value) = newest_attribute(context, &node, LossRecord::ATTRIBUTE) else { continue };
         // A term that has not confirmed a record may have had no majority.

@@ -78,7 +78,14 @@ pub(crate) struct FleetPlanner {
 #[derive(Debug, Clone)]
 struct Entry {
     model: Arc<Model>,
+    /// The [`node_bits`] of the nodes whose changes concern it. They spare most models a look when a node changes.
+    node_bits: u64,
     settled: Option<Arc<Settled>>,
+}
+
+/// A summary of some nodes. Two sets have no node in common if their summaries have no bit in common.
+fn node_bits(nodes: &[NodeId]) -> u64 {
+    nodes.iter().fold(0, |bits, node| bits | 1 << (node.index() % 64))
 }
 
 #[derive(Debug)]
@@ -170,12 +177,15 @@ impl FleetPlanner {
             has_changed = true;
             changed.extend((!is_alike).then_some(id));
         }
-        let is_concerned =
-            |model: &Model| model.has_all_nodes || changed.iter().any(|node| model.cast.special.binary_search(node).is_ok());
+        let changed_bits = node_bits(&changed);
+        let has_changed_node = |entry: &Entry| {
+            entry.node_bits & changed_bits != 0 && changed.iter().any(|node| entry.model.cast.special.binary_search(node).is_ok())
+        };
+        let is_concerned = |entry: &Entry| entry.node_bits == u64::MAX && entry.model.has_all_nodes || has_changed_node(entry);
         let is_added = new.len() > old.len();
         let entries = self.entries.iter().filter(|_| has_changed);
         let names_new_node = |key: &Key| is_added && !self.index.definitions.get(key).named_nodes.is_empty();
-        entries.filter(|(key, entry)| is_concerned(&entry.model) || names_new_node(key)).map(|(key, _)| key.clone()).collect()
+        entries.filter(|(key, entry)| is_concerned(entry) || names_new_node(key)).map(|(key, _)| key.clone()).collect()
     }
 
     fn open(&mut self, key: Key) {
@@ -275,7 +285,8 @@ impl FleetPlanner {
             let prepared = Prepared { excerpt: &excerpt, schedule: &schedule, fleet: &fleet, planner: self };
             guesses.insert(key.clone(), guess(&prepared, &model).map(Arc::new));
             self.totals.count(&model, 1);
-            self.entries.insert(key.clone(), Entry { model: model.into(), settled: None });
+            let node_bits = if model.has_all_nodes { u64::MAX } else { node_bits(&model.cast.special) };
+            self.entries.insert(key.clone(), Entry { model: model.into(), node_bits, settled: None });
             return Some(());
         }
     }
