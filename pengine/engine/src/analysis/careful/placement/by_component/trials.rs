@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::super::fleet::{Fleet, Unit};
+use super::super::fleet::Fleet;
 use super::super::followed_primaries::unforeseen;
 use super::super::units::needs_of;
 use super::super::{placer, primaries};
@@ -63,12 +63,10 @@ impl<'s> FleetTrials<'s> {
         let stays = |(id, at): (_, &Resource)| !at.is_primitive() || is_in_unit(id) || at.active_on == at.assigned.as_slice();
         (is_divisible(cluster, &schedule.run.diagnostics) && (is_placed || cluster.resources.iter().all(stays))).then_some(())?;
 
-        // The placer chooses for all that lack a node at once, so the edit may change the nodes that the others get.
+        // Others that are still on their way may get other nodes after the edit, and then leave other room.
         let is_other = |resource: &Resource| resource.is_primitive() && !keys.contains(&definitions.key_of(&resource.xml_id));
         let arrives = |resource: &Resource| resource.assigned.is_some_and(|node| !resource.active_on.contains(&node));
-        let lacks_node = |unit: &Unit| unit.homes.iter().filter(|home| home.is_healthy).count() < unit.count;
-        if fleet.units.iter().any(lacks_node) && all.resources.iter().any(|(_, resource)| arrives(resource) && is_other(resource))
-        {
+        if all.resources.iter().any(|(_, resource)| arrives(resource) && is_other(resource)) {
             return None;
         }
 
