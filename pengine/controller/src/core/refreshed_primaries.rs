@@ -10,27 +10,27 @@ use super::{CallResult, Operation, base_name};
 pub(super) fn remember(context: &mut Context, primitives: &[String]) {
     for primitive in primitives {
         let name = format!("{SERVING_PRIMARY}{primitive}");
-        let histories = context.document.histories_of(&[primitive.as_str()].into()).filter(|(node, _)| context.is_online(node));
-        let serving = Vec::from_iter(serving_primaries(histories).into_iter().map(str::to_owned));
-        // After an earlier refresh, the marks know more than the histories.
+        let histories = context.document.histories_of(&[primitive.as_str()].into());
+        let histories = Vec::from_iter(histories.filter(|(node, _)| context.is_online(node)));
         let is_marked = |node: &str| transient_attribute(context.document.cib(), node, &name).is_some();
-        if serving.is_empty() || context.online_nodes().any(is_marked) {
-            continue;
-        }
-        for node in serving {
+        for node in Vec::from_iter(serving_primaries(&histories, is_marked).into_iter().map(str::to_owned)) {
             set_transient_attribute(context, &node, &name, Some("true"));
         }
     }
 }
 
-/// Removes the mark when the cluster changes the role of the instance, or a probe finds no primary. A node that leaves loses it anyway.
+/// Removes the mark when the cluster changes the role of the instance, or finds no primary. A node that leaves loses it anyway.
 pub(super) fn forget_after(context: &mut Context, operation: &Operation, result: &CallResult) {
-    let has_other_role = operation.is_probe() && matches!(result.exit_status, 0 | 7);
-    if !operation.is_of_promotable_clone() || !(operation.changes_role() || has_other_role) {
-        return;
+    let has_other_role = operation.action == "monitor" && matches!(result.exit_status, 0 | 7);
+    if operation.is_of_promotable_clone() && (operation.changes_role() || has_other_role) {
+        forget(context, &operation.resource, &operation.node);
     }
-    let name = format!("{SERVING_PRIMARY}{}", base_name(&operation.resource));
-    if transient_attribute(context.document.cib(), &operation.node, &name).is_some() {
-        set_transient_attribute(context, &operation.node, &name, None);
+}
+
+/// Removes the mark of an instance, if it has one.
+pub(super) fn forget(context: &mut Context, instance: &str, node: &str) {
+    let name = format!("{SERVING_PRIMARY}{}", base_name(instance));
+    if transient_attribute(context.document.cib(), node, &name).is_some() {
+        set_transient_attribute(context, node, &name, None);
     }
 }

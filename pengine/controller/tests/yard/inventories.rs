@@ -88,6 +88,19 @@ fn recovery_goes_on_beside_a_host_that_cannot_be_fenced() {
     assert_eq!((sim.places("x").len(), sim.places("y").len()), (1, 0));
 }
 
+/// STON-51: without a majority, the other side may have started something.
+#[test]
+fn the_record_of_a_loss_ends_with_the_majority() {
+    let has_record = |sim: &Sim| sim.controller.cib().to_xml().contains(pengine::record::LossRecord::ATTRIBUTE);
+    let mut sim = Sim::with(config(), &[("x", "a"), ("y", "c")]);
+    sim.fault = Box::new(|work| matches!(work, Work::Fence { .. }).then(|| Outcome::failed("no answer")));
+    sim.set_member("c", false);
+    sim.run(secs(60), false, &mut |_, _| {});
+    assert!(has_record(&sim));
+    sim.set_member("b", false);
+    assert!(!has_record(&sim));
+}
+
 #[test]
 fn a_cloned_group_needs_no_probe_when_it_grows() {
     let group = Resource::group("pair", [job("first", 1), job("second", 1)]).instances(2);

@@ -24,7 +24,7 @@ use crate::core::members::restarts::clean_or_postpone;
 use crate::core::members::restarts::end_waits;
 use crate::core::storable::transient_value;
 use crate::core::tickets::{takes_ticket_away, ticket_change};
-use crate::core::{Call, Caller, Core, StateChange};
+use crate::core::{Call, Caller, Core, StateChange, refreshed_primaries};
 use crate::rejection::Rejection;
 use crate::verdict::TERMINATE;
 
@@ -81,9 +81,11 @@ fn make_requested_state_change(context: &mut Context, change: StateChange, by: &
         StateChange::Forgotten { primitives, what: Forget::History, node } => {
             note_cleanup(context, primitives, node.as_deref());
             end_failed_trials(context, primitives);
-            return cleanup_changes(context, primitives, node.as_deref())
-                .into_iter()
-                .for_each(|change| clean_or_postpone(context, change));
+            let changes = cleanup_changes(context, primitives, node.as_deref());
+            if changes.iter().any(|change| matches!(change, StateChange::Forgotten { .. })) {
+                refreshed_primaries::remember(context, primitives);
+            }
+            return changes.into_iter().for_each(|change| clean_or_postpone(context, change));
         }
         StateChange::Forgotten { primitives, what: Forget::Parameters, .. } => prepare_restart(context, primitives, None),
         _ => {}

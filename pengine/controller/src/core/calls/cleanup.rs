@@ -53,12 +53,10 @@ pub(super) fn cleanup_changes(context: &Context, primitives: &[String], node: Op
     changes
 }
 
-/// Ends what the cluster remembers of these primitives beside their histories, because a person takes them for repaired. Only the
-/// serving primaries are remembered.
+/// Ends what the cluster remembers of these primitives beside their histories, because a person takes them for repaired.
 pub(super) fn note_cleanup(context: &mut Context, primitives: &[String], node: Option<&str>) {
     context.tell(FencerInput::DevicesCleanedUp(primitives.to_vec()));
     forget_failed_starts(context, node, |primitive| primitives.iter().any(|known| known == primitive));
-    refreshed_primaries::remember(context, primitives);
     loops::note_cleanup(context, primitives, node);
     if node.is_none() {
         postpone_cleanup(context, primitives);
@@ -104,6 +102,7 @@ pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: 
     record_outcome(context);
     record_request(context, by, format!("refresh of resource {resource}"));
     note_cleanup(context, &primitives, node);
+    refreshed_primaries::remember(context, &primitives);
     let mut nodes = nodes_to_clean(context, node);
     nodes.retain(|node| !is_to_be_fenced(context, node));
     for node in nodes {

@@ -56,8 +56,8 @@ pub struct Document {
     catalog: OnceLock<Arc<Catalog>>,
     /// It has none if each change has to be made on the whole configuration.
     pieces: OnceLock<Option<Arc<PieceIndex>>>,
-    /// The means of fencing, with the time in seconds since the epoch for which they were read. Each change drops them.
-    pub(super) fence_setup: OnceLock<(i64, Arc<FenceSetup>)>,
+    /// The means of fencing. Each change of the document or of its time drops them.
+    pub(super) fence_setup: OnceLock<Arc<FenceSetup>>,
     pub(super) options: OptionValues,
 }
 
@@ -136,6 +136,9 @@ impl Document {
 
     /// Sets the time for the rules of options, in seconds since the epoch.
     pub fn set_time(&mut self, epoch_s: i64) {
+        if epoch_s != self.options.epoch_s() {
+            self.fence_setup.take();
+        }
         self.options.set_time(&self.cib, epoch_s);
     }
 
@@ -363,6 +366,7 @@ impl Document {
             replace_tickets(&mut section, &before, states);
             section.finish();
             self.inputs = InputWriter::default();
+            self.fence_setup.take();
         }
     }
 

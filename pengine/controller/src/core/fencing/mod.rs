@@ -365,10 +365,8 @@ impl Fencer {
 
 /// The means of fencing. Reading them costs as much as all nodes, and the steps of one fencing ask several times.
 pub(super) fn fence_setup(context: &Context) -> Arc<FenceSetup> {
-    let (now, read) = (context.now.epoch_s, || Arc::new(read_fence_setup(context)));
-    // The members need no comparison, because each change of them changes the document.
-    let (read_at, setup) = context.document.fence_setup.get_or_init(|| (now, read()));
-    if *read_at == now { Arc::clone(setup) } else { read() }
+    // Each change of the members changes the document, too.
+    Arc::clone(context.document.fence_setup.get_or_init(|| Arc::new(read_fence_setup(context))))
 }
 
 fn read_fence_setup(context: &Context) -> FenceSetup {

@@ -88,11 +88,17 @@ impl Standing {
     }
 }
 
-/// The nodes of the primaries that no other one outranks. It gets the histories of one primitive, each with its node.
+/// The nodes of the primaries that a running monitor confirms, and that no other one outranks. It gets the histories of one primitive,
+/// each with its node. Without that monitor, as in maintenance, somebody may have changed the roles by hand.
 #[must_use]
-pub fn serving_primaries<'c>(histories: impl Iterator<Item = (&'c str, ElementRef<'c>)>) -> Vec<&'c str> {
-    let primaries = histories.filter(|&(_, history)| Entry::last_in(history).is_some_and(|last| reports_primary(&last)));
-    let standings = Vec::from_iter(primaries.map(|(node, history)| (node, Standing::of(history))));
-    let best = standings.iter().map(|&(_, standing)| standing).max();
-    standings.into_iter().filter(|&(_, standing)| Some(standing) == best).map(|(node, _)| node).collect()
+pub fn serving_primaries<'c>(histories: &[(&'c str, ElementRef<'c>)], is_marked: impl Fn(&str) -> bool) -> Vec<&'c str> {
+    let (mut best, mut confirmed) = (None, Vec::new());
+    for &(node, history) in histories {
+        let newest = Entry::all_in(history).filter(|entry| entry.operation() != "notify").max_by_key(Entry::call);
+        let Some(newest) = newest.filter(reports_primary) else { continue };
+        let standing = if is_marked(node) { Standing::Promoted } else { Standing::of(history) };
+        best = best.max(Some(standing));
+        confirmed.extend((newest.interval_ms() > 0).then_some((node, standing)));
+    }
+    confirmed.into_iter().filter(|&(_, standing)| Some(standing) == best).map(|(node, _)| node).collect()
 }
