@@ -50,7 +50,9 @@ fn are_undisturbed(primitives: &[&str], entries: &[LogEntry]) -> bool {
         match &entry.event {
             LogEvent::Fencing(_) | LogEvent::Membership { change: Passage::Lost, .. } => return false,
             LogEvent::Operation(call) if primitives.contains(&pengine::base_name(&call.resource)) => {
-                if call.result != Ending::Done || !matches!(&*call.operation, "monitor" | "start" | "promote" | "notify") {
+                // A call has a line for its beginning, too.
+                let is_well = matches!(call.result, Ending::Done | Ending::Running);
+                if !is_well || !matches!(&*call.operation, "monitor" | "start" | "promote" | "notify") {
                     return false;
                 }
                 is_probed |= call.operation == "monitor" && call.interval_ms.is_none();
@@ -60,4 +62,28 @@ fn are_undisturbed(primitives: &[&str], entries: &[LogEntry]) -> bool {
         }
     }
     is_probed && is_started
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn is_undisturbed(calls: &[(&str, &str, &str)]) -> bool {
+        let line = |(resource, operation, result): &(&str, &str, &str)| {
+            format!(
+                r#"{{"time":1,"node":"a","event":"operation","resource":"{resource}","operation":"{operation}","result":"{result}"}}"#
+            )
+        };
+        are_undisturbed(&["web"], &Vec::from_iter(ActionLog::parse(&Vec::from_iter(calls.iter().map(line)).join("\n"))))
+    }
+
+    #[test]
+    fn only_a_whole_life_without_a_stop_or_a_failure_is_undisturbed() {
+        let life = [("web", "monitor", "done"), ("web", "start", "running"), ("web", "start", "done"), ("db", "stop", "done")];
+        assert!(is_undisturbed(&life));
+        assert!(!is_undisturbed(&life[1..]), "the log may have lost a stop before the start");
+        for disturbance in [("web", "stop", "running"), ("web:1", "monitor", "failed")] {
+            assert!(!is_undisturbed(&[&life[..], &[disturbance]].concat()));
+        }
+    }
 }
