@@ -106,6 +106,14 @@ fn of_clusters_with_ties() {
             let on_fail = chance.choice(["fence", "fence", "standby"]).unwrap();
             text += &format!("primitive job{number} ocf:x:service op monitor interval=10s on-fail={on_fail}\n");
         }
+        let extras = [
+            "group pair job0 job1\n",
+            "location home job2 50: b\n",
+            "colocation apart -100: job3 job0\n",
+            "order later Mandatory: job2 job3\n",
+            "primitive disk ocf:x:service op monitor interval=10s on-fail=fence\nclone disks disk\n",
+        ];
+        text.extend(extras.into_iter().filter(|_| chance.bool()));
         let cib = pengine::Cib::parse(pengine::crm_language::parse(&text).unwrap().0.to_xml()).unwrap();
         Subject { name: format!("ties-{seed}"), seed, cib }
     };

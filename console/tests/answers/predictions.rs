@@ -159,17 +159,25 @@ impl Story {
         }
     }
 
-    /// Whether the loss of a remote node costs the predicted services, and leaves others on other nodes than predicted.
+    /// What interrupts a transition at a moment that no prediction knows.
+    fn interruption(&self, outcome: &Value) -> Option<LeftOut> {
+        if self.event.failed_nodes().iter().any(|node| self.before.contains_key(node)) {
+            return Some("the failed starts of a connection interrupt its plan, and the next one breaks a tie differently");
+        }
+        let fences_member = matches!(self.event, Event::Crash(..)) && !names(&outcome["fenced"]).is_empty();
+        let restarts = list(&outcome["effects"]).iter().any(|effect| effect["kind"] == "restart");
+        (fences_member && restarts)
+            .then_some("the fenced node leaves during a restart, and the next plan breaks a tie differently")
+    }
+
+    /// Whether the event costs the predicted services, and leaves others on other nodes than predicted.
     fn differs_only_in_places(&self, subject: &Subject, outcome: &Value) -> bool {
         let is_outage = |effect: &&Value| ["down", "maybe_down", "no_primary"].contains(&effect["kind"].as_str().unwrap());
         let said: Names =
             list(&outcome["effects"]).iter().filter(is_outage).flat_map(|effect| names(&effect["resources"])).collect();
         let mut differences = Findings::default();
         self.judge_places(subject, "", outcome, &mut differences);
-        self.event.failed_nodes().iter().any(|node| self.before.contains_key(node))
-            && !differences.0.is_empty()
-            && self.lost().is_subset(&said)
-            && said.is_subset(&self.missing(subject))
+        !differences.0.is_empty() && self.lost().is_subset(&said) && said.is_subset(&self.missing(subject))
     }
 
     /// Requires that an outcome in JSON leads to the real places.
@@ -241,8 +249,10 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
     {
         return Err("a remote node goes on without its connection, out of the cluster's sight");
     }
-    if story.differs_only_in_places(subject, &outcome["outcome"]) {
-        return Err("the failed starts of a connection interrupt its plan, and the next one breaks a tie differently");
+    if let Some(reason) = story.interruption(&outcome["outcome"])
+        && story.differs_only_in_places(subject, &outcome["outcome"])
+    {
+        return Err(reason);
     }
     for (who, line) in summaries {
         story.judge_summary(subject, who, &line, found);
