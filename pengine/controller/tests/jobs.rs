@@ -133,7 +133,7 @@ fn a_monitor_whose_first_run_has_failed_goes_on_during_a_pause() {
     assert_eq!(answer(&mut world, &[Outcome::Stopped]), ["stop vm on a", "start vm on a"]);
 }
 
-/// EXEC-4
+/// EXEC-4: its last failure stays in the history, and must not pass for a running monitor.
 #[test]
 fn a_failed_monitor_returns_after_maintenance() {
     let mut world =
