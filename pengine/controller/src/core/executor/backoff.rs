@@ -25,7 +25,7 @@ const MOST_DOUBLINGS_AFTER_START: u32 = 6;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub struct Backoff {
     streaks: BTreeMap<ActionOnNode, Streak>,
-    /// When all streaks that have ended are forgotten next, in milliseconds.
+    /// When to search all streaks again for those that have ended, in milliseconds.
     #[serde(default)]
     next_sweep_ms: u64,
     /// The actions that were planned lately, and never reached.
@@ -117,7 +117,7 @@ impl Backoff {
         Some(Postponement { for_ms: until - now_ms, is_new })
     }
 
-    /// After a cold start there is a streak for each probe. So most decisions look only at those of their own steps.
+    /// After a cold start there is a streak for each probe. So most decisions check only the streaks of their own steps.
     fn forget_old_streaks(&mut self, plan: &Plan, now_ms: u64, longest_ms: u64) {
         if now_ms >= self.next_sweep_ms {
             self.streaks.retain(|_, streak| streak.lasts(now_ms, longest_ms));

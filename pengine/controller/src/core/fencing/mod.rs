@@ -363,7 +363,7 @@ impl Fencer {
     }
 }
 
-/// The means of fencing. Reading them costs as much as all nodes, and the steps of one fencing ask several times.
+/// The means of fencing. They are cached, because reading them goes through all nodes, and one fencing needs them several times.
 pub(super) fn fence_setup(context: &Context) -> Arc<FenceSetup> {
     // Each change of the members changes the document, too.
     Arc::clone(context.document.fence_setup.get_or_init(|| Arc::new(read_fence_setup(context))))

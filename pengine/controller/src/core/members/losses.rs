@@ -38,8 +38,8 @@ pub(super) fn records_of_lost(context: &Context) -> Vec<(String, LossRecord)> {
     lost.into_iter().map(record).collect()
 }
 
-/// The nodes that may have a record before the document gets a new membership. Only a node that is away has one: it loses it when it
-/// returns. A new coordinator has not seen that happen, so it suspects all.
+/// The nodes that may have a record. The document must still have the old membership. A record is removed when its node returns, so
+/// only absent nodes have one. A new coordinator can't know whether the last one got that far, so it checks all nodes.
 pub(super) fn nodes_with_possible_records(context: &Context) -> Vec<String> {
     let is_new = !matches!(context.members.continuity, Continuity::Unbroken);
     let absent = node_states(context.document.cib()).filter(|state| is_new || state.attr("crmd") != Some("online"));

@@ -19,7 +19,7 @@ impl Overview<'_> {
         ClusterStatus { text: self.text_of_status(&mut snapshot, "Cluster status"), ..status }
     }
 
-    /// The same with another title, and what else a forecast compares. All of it comes from one reading of the document.
+    /// The status, the state and the configuration that a forecast compares, from one reading of the document.
     pub(in crate::core) fn status_for_forecast(&self) -> (ClusterStatus, State, ConfigurationView) {
         let settings = self.context.engine_settings();
         let snapshot = Snapshot::read_under(self.context.document.cib(), &settings, Policy::Careful);

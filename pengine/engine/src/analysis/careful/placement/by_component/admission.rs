@@ -153,10 +153,10 @@ fn have_ample_room(ledger: &Ledger<'_>, guests: &[usize], lost: NodeId) -> bool 
     guests.iter().all(has_choice) && !guests.iter().any(has_partner)
 }
 
-/// To keep an instance off a node, the others have to put one of them there, and more of some capacity than the instance leaves free.
-/// They have only so many instances, and only their needs of each capacity.
+/// Whether an instance fits on more nodes than the other instances of its host can fill. To fill a node, at least one of them has to go
+/// there, and take more of some capacity than this instance would leave free. Both their number and their total needs limit that.
 fn has_more_nodes_than_others_fill(ledger: &Ledger<'_>, instance: usize, lost: NodeId, others: usize, all_needs: &[i64]) -> bool {
-    /// All that they need of one capacity.
+    /// The share that stands for their total need of one capacity.
     const WHOLE: i64 = 1 << 16;
     let own = &ledger.get(instance).needs;
     let mut shares_left = WHOLE * own.len() as i64;

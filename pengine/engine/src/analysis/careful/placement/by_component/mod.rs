@@ -78,7 +78,7 @@ pub(crate) struct FleetPlanner {
 #[derive(Debug, Clone)]
 struct Entry {
     model: Arc<Model>,
-    /// The [`node_bits`] of the nodes whose changes concern it. They spare most models a look when a node changes.
+    /// The [`node_bits`] of the nodes whose changes concern it. When a node changes, these rule out most components without reading their models.
     node_bits: u64,
     settled: Option<Arc<Settled>>,
 }

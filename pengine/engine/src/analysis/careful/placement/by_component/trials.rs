@@ -63,7 +63,7 @@ impl<'s> FleetTrials<'s> {
         let stays = |(id, at): (_, &Resource)| !at.is_primitive() || is_in_unit(id) || at.active_on == at.assigned.as_slice();
         (is_divisible(cluster, &schedule.run.diagnostics) && (is_placed || cluster.resources.iter().all(stays))).then_some(())?;
 
-        // Others that are still on their way may get other nodes after the edit, and then leave other room.
+        // The edit may change where other resources go that are still moving, and so which nodes have room.
         let is_other = |resource: &Resource| resource.is_primitive() && !keys.contains(&definitions.key_of(&resource.xml_id));
         let arrives = |resource: &Resource| resource.assigned.is_some_and(|node| !resource.active_on.contains(&node));
         if all.resources.iter().any(|(_, resource)| arrives(resource) && is_other(resource)) {
