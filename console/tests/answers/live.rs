@@ -131,12 +131,8 @@ impl Live {
 
     /// Cuts the power of some nodes at the same moment.
     pub fn switch_off(&self, nodes: &[String]) {
-        let (controls, nodes) = (self.controls.clone(), nodes.to_vec());
-        // On the cluster's own thread, no tick comes between the failures.
-        let failures = self.runtime.spawn(async move {
-            futures_util::future::try_join_all(nodes.into_iter().map(|node| controls.cause(Incident::NodeFails { node }))).await
-        });
-        self.runtime.block_on(failures).unwrap().unwrap();
+        let failures = nodes.iter().map(|node| Incident::NodeFails { node: node.clone() });
+        self.runtime.block_on(self.controls.cause_together(failures.collect())).unwrap();
     }
 
     pub fn crash(&self, service: &str, node: &str) {

@@ -65,7 +65,7 @@ pub type Places = BTreeMap<String, BTreeMap<String, bool>>;
 /// What the controls ask for, and where the result goes.
 #[derive(Debug)]
 pub(crate) enum Order {
-    Suffer(Incident, oneshot::Sender<Result<(), IncidentError>>),
+    Suffer(Vec<Incident>, oneshot::Sender<Result<(), IncidentError>>),
     Hurry(oneshot::Sender<Option<Places>>),
     Metrics(oneshot::Sender<String>),
 }
@@ -104,7 +104,16 @@ impl Controls {
     ///
     /// [`IncidentError`].
     pub async fn cause(&self, incident: Incident) -> Result<(), IncidentError> {
-        self.order(|answer| Order::Suffer(incident, answer)).await?
+        self.cause_together(vec![incident]).await
+    }
+
+    /// Lets several incidents happen before the cluster can react to any of them.
+    ///
+    /// # Errors
+    ///
+    /// [`IncidentError`] for the first one that can't happen. Those before it have happened.
+    pub async fn cause_together(&self, incidents: Vec<Incident>) -> Result<(), IncidentError> {
+        self.order(|answer| Order::Suffer(incidents, answer)).await?
     }
 
     /// Lets the cluster do at once all that it can do, and tells what runs then. None if it never comes to rest.

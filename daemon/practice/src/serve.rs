@@ -113,8 +113,8 @@ impl Practice {
                 input = receiver.inputs.recv() => input,
                 Some(order) = orders.recv() => {
                     match order {
-                        Order::Suffer(incident, answer) => {
-                            let result = cluster.suffer(now(), incident);
+                        Order::Suffer(incidents, answer) => {
+                            let result = incidents.into_iter().try_for_each(|incident| cluster.suffer(now(), incident));
                             past_ms += cluster.skip_to_monitors(now());
                             damage.send_replace(cluster.damage().clone());
                             drop(answer.send(result));
