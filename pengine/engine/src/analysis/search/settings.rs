@@ -78,9 +78,10 @@ fn meta_attributes(element: &str) -> impl Iterator<Item = &'static KnownOption> 
 fn of_resource(ties: &Ties<'_>, resource: ElementRef<'_>, is_near: bool) -> Vec<Candidate> {
     let id = resource.id().unwrap_or_default();
     let mut found = Vec::new();
-    // `repairs.rs` changes these settings on the resource itself. Changing them in a template would affect all its other users.
+    // A switch is set on the resource itself, and never removed. Changing it in a template would affect all its other users.
     let is_open = |name: &str| resource.name() != "template" || !SWITCHES.contains(&name);
-    let may_go = |&(name, value): &(&str, &str)| is_open(name) && (name != "clone-max" || may_run_everywhere(ties, value));
+    let may_go =
+        |&(name, value): &(&str, &str)| !SWITCHES.contains(&name) && (name != "clone-max" || may_run_everywhere(ties, value));
     for (name, _) in pairs(resource, "meta_attributes").filter(may_go) {
         found.push(Candidate::new(Kind::Revision, format!("{id}.{name}"), set_value(resource, ValueList::Meta, name, None)));
     }
