@@ -12,6 +12,7 @@ mod sources;
 mod spellings;
 mod subjects;
 
+use std::collections::BTreeSet;
 use std::fmt::Debug;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
@@ -117,7 +118,8 @@ fn of_clusters_with_ties() {
         let cib = pengine::Cib::parse(pengine::crm_language::parse(&text).unwrap().0.to_xml()).unwrap();
         Subject { name: format!("ties-{seed}"), seed, cib }
     };
-    judge_all((0..sample::count("PENGINE_ANSWERS", 8)).map(subject));
+    // In the last three, the fenced node leaves in the middle of a restart on another node (NODE-102).
+    judge_all((0..sample::count("PENGINE_ANSWERS", 8)).chain([69, 82, 94]).collect::<BTreeSet<_>>().into_iter().map(subject));
 }
 
 #[test]

@@ -160,14 +160,9 @@ impl Story {
     }
 
     /// What interrupts a transition at a moment that no prediction knows.
-    fn interruption(&self, outcome: &Value) -> Option<LeftOut> {
-        if self.event.failed_nodes().iter().any(|node| self.before.contains_key(node)) {
-            return Some("the failed starts of a connection interrupt its plan, and the next one breaks a tie differently");
-        }
-        let fences_member = matches!(self.event, Event::Crash(..)) && !names(&outcome["fenced"]).is_empty();
-        let restarts = list(&outcome["effects"]).iter().any(|effect| effect["kind"] == "restart");
-        (fences_member && restarts)
-            .then_some("the fenced node leaves during a restart, and the next plan breaks a tie differently")
+    fn interruption(&self) -> Option<LeftOut> {
+        let loses_remote = self.event.failed_nodes().iter().any(|node| self.before.contains_key(node));
+        loses_remote.then_some("the failed starts of a connection interrupt its plan, and the next one breaks a tie differently")
     }
 
     /// Whether the event costs the predicted services, and leaves others on other nodes than predicted.
@@ -249,7 +244,7 @@ pub fn judge(subject: &Subject, live: &Live, chance: &mut Rng, found: &mut Findi
     {
         return Err("a remote node goes on without its connection, out of the cluster's sight");
     }
-    if let Some(reason) = story.interruption(&outcome["outcome"])
+    if let Some(reason) = story.interruption()
         && story.differs_only_in_places(subject, &outcome["outcome"])
     {
         return Err(reason);

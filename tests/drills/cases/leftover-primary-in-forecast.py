@@ -54,10 +54,11 @@ def steps(c):
     return_as_primary(c, away)
     c.watch(6)
     c.mark()
+    mark = c.visible(serving, "#serving-primary-db")
     c.run(serving, "pengine resource refresh db --dry-run")
     forecast = c.attempt(serving, "pengine resource manage dbs --dry-run").output
     c.expect(not c.seen("n. db (probe|demote) begins"), "a dry run calls an agent")
-    c.expect(c.visible(serving, "#serving-primary-db") is None, "a dry run leaves an attribute")
+    c.expect(c.visible(serving, "#serving-primary-db") == mark, "a dry run changes an attribute")
     demotions = [line for line in forecast.splitlines() if "demote" in line.lower()]
     c.expect(any(away in line for line in demotions), f"the forecast lacks the demotion on {away}: {forecast}")
     c.run(serving, "pengine resource manage dbs --wait")

@@ -29,11 +29,35 @@ fn a_leftover_primary_is_demoted() {
     }
 }
 
+/// NODE-101: the host returns after a failover, before the first monitor of the new primary has ended.
+#[test]
+fn a_primary_needs_no_monitor_to_outrank_a_leftover() {
+    for first in ["a", "b", "c"] {
+        let db = Resource::new("db").kind("db").monitor(secs(10)).promotable(Promotion::ByScore).instances(3);
+        let mut sim = Sim::new(hosts(&["a", "b", "c"], 8).resource(db));
+        sim.event(Event::promotion_score("db", first, Some(1000))).unwrap();
+        sim.settled();
+        let former = sim.primary("db").unwrap();
+        sim.delay = |work| matches!(work, Work::Monitor { .. }).then_some(secs(15));
+        sim.set_member(&former, false);
+        // The fencing and the promotion take up to five seconds.
+        sim.run(secs(8), false, &mut |_, _| {});
+        let serving = sim.primary("db").unwrap();
+        sim.delay = |_| None;
+        sim.hosts.get_mut(&former).unwrap().procs.insert("db".to_owned(), Phase::Primary);
+        sim.set_member(&former, true);
+        let story = sim.settled();
+        assert!(story.contains(&format!("demote db on {former}")), "{first}: {story}");
+        assert!(!story.contains(&format!("demote db on {serving}")), "{first}: {story}");
+    }
+}
+
 /// NODE-101: the host returns at the moment of a refresh, so that probes find both primaries.
 #[test]
 fn a_refresh_does_not_make_the_serving_primary_a_leftover() {
     let plain = Resource::new("db").kind("db").monitor(secs(10)).promotable(Promotion::ByScore).instances(3);
-    for (index, db) in [database("db"), plain].into_iter().enumerate() {
+    let unmonitored = Resource::new("db").kind("db").promotable(Promotion::ByScore).instances(3);
+    for (index, db) in [database("db"), plain, unmonitored].into_iter().enumerate() {
         for returning in ["a", "b", "c"] {
             let mut sim = Sim::new(with_address(hosts(&["a", "b", "c"], 8).resource(db.clone())));
             sim.set_member(returning, false);

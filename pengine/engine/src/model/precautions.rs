@@ -4,6 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Role;
 
+/// How the name of the transient attribute begins that stores a [`PlannedStart`] on its node. The primitive's id follows.
+pub const PLANNED_START: &str = "#planned-start-";
+
 /// The names of nodes, by primitive.
 pub type Places = BTreeMap<String, BTreeSet<String>>;
 
@@ -49,8 +52,18 @@ pub struct Precautions {
     pub awaited_primaries: Places,
     /// The lost nodes on which a primitive can't be active, so that it doesn't wait for their fencing.
     pub stopped_on_lost: Places,
+    /// The starts of an interrupted plan that are still to come, by primitive.
+    pub planned_starts: BTreeMap<String, PlannedStart>,
     /// What the rest of the cluster has, if the run is on the excerpt of a component.
     pub beyond: Option<Beyond>,
+}
+
+/// Where an interrupted plan was going to start a primitive.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PlannedStart {
+    pub node: String,
+    /// It was running there before.
+    pub is_restart: bool,
 }
 
 /// What the scheduler reads of all resources. One of them is always managed.

@@ -13,7 +13,8 @@ pub const MIN_AVAILABLE: &str = "min-available";
 /// id follows.
 pub const AWAITS_TRIAL: &str = "#awaits-trial-";
 
-/// How the transient attribute begins that marks a serving primary whose history a refresh has dropped. Its primitive follows.
+/// How the transient attribute begins that marks a serving primary, whatever its history says. Its primitive follows, and
+/// its value is the time of the promotion.
 pub const SERVING_PRIMARY: &str = "#serving-primary-";
 
 /// The settings of a clone.

@@ -10,12 +10,20 @@ pub(super) fn choose(run: &mut SchedulerState<'_>, resource: ResourceId, preferr
     let most_capable = ban_full_nodes(run, resource);
     let current = run.cluster.current_node(resource);
     let best = best(run, &run.cluster.allowed[resource], current)?;
-    let preferred = preferred.or(most_capable).filter(|&node| is_as_good(run, resource, node, best));
+    let preferred =
+        preferred.or(most_capable).or_else(|| planned_node(run, resource)).filter(|&node| is_as_good(run, resource, node, best));
     let favourite = preferred.or_else(|| current.filter(|&node| stays(run, resource, node, best)));
     if favourite.is_none() {
         note_tie(run, resource, current, best);
     }
     favourite.or(Some(best.0))
+}
+
+/// The node where an interrupted plan was going to start a primitive (NODE-102). A move that has not begun doesn't count, because
+/// its reason may be gone.
+pub(super) fn planned_node(run: &SchedulerState<'_>, resource: ResourceId) -> Option<NodeId> {
+    let node = run.cluster.node_named(&run.precautions.planned_starts.get(&run[resource].xml_id)?.node)?;
+    run[resource].active_on.iter().all(|&active| active == node).then_some(node)
 }
 
 /// Records which nodes were as good as the best one, apart from their load.

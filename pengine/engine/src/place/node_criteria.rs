@@ -7,6 +7,7 @@ use crate::model::{
     set_score,
 };
 use crate::place::location::apply_all;
+use crate::place::node_choice::planned_node;
 use crate::read::history::fail_count::may_have_failed;
 use crate::read::history::failure_attributes::failure_attributes;
 use crate::read::history::{CountedFailures, update_fail_count};
@@ -104,7 +105,13 @@ fn shutdown_time(run: &SchedulerState<'_>, node: NodeId) -> i64 {
 /// Adds a resource's stickiness to its current node. A negative one has no effect (PLACE-50).
 fn apply_stickiness(run: &mut SchedulerState<'_>, resource: ResourceId) {
     let stickiness = run[resource].stickiness;
-    if let [node] = run[resource].active_on[..]
+    let is_restarting = || run.precautions.planned_starts.get(&run[resource].xml_id).is_some_and(|start| start.is_restart);
+    let home = match run[resource].active_on[..] {
+        [node] => Some(node),
+        [] if is_restarting() => planned_node(run, resource),
+        _ => None,
+    };
+    if let Some(node) = home
         && run[resource].managed
         && stickiness > Score::ZERO
         && (run.cluster.options.symmetric_cluster || run.cluster.allowed[resource].contains(node))

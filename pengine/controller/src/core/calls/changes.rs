@@ -24,7 +24,7 @@ use crate::core::members::restarts::clean_or_postpone;
 use crate::core::members::restarts::end_waits;
 use crate::core::storable::transient_value;
 use crate::core::tickets::{takes_ticket_away, ticket_change};
-use crate::core::{Call, Caller, Core, StateChange, refreshed_primaries};
+use crate::core::{Call, Caller, Core, StateChange, serving_primaries};
 use crate::rejection::Rejection;
 use crate::verdict::TERMINATE;
 
@@ -83,7 +83,7 @@ fn make_requested_state_change(context: &mut Context, change: StateChange, by: &
             end_failed_trials(context, primitives);
             let changes = cleanup_changes(context, primitives, node.as_deref());
             if changes.iter().any(|change| matches!(change, StateChange::Forgotten { .. })) {
-                refreshed_primaries::remember(context, primitives);
+                serving_primaries::remember(context, primitives);
             }
             return changes.into_iter().for_each(|change| clean_or_postpone(context, change));
         }

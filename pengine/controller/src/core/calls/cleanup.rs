@@ -27,7 +27,7 @@ use crate::core::journal::{record_outcome, record_request, record_state_before};
 use crate::core::members::restarts::postpone_cleanup;
 use crate::core::members::restarts::{clean_or_postpone, paused_nodes};
 use crate::core::recording::ORIGIN;
-use crate::core::{Answer, Caller, Document, Operation, StateChange, refreshed_primaries};
+use crate::core::{Answer, Caller, Document, Operation, StateChange, serving_primaries};
 use crate::rejection::Rejection;
 use crate::verdict::TERMINATE;
 
@@ -102,7 +102,7 @@ pub(super) fn refresh(context: &mut Context, by: &Caller, resource: &str, node: 
     record_outcome(context);
     record_request(context, by, format!("refresh of resource {resource}"));
     note_cleanup(context, &primitives, node);
-    refreshed_primaries::remember(context, &primitives);
+    serving_primaries::remember(context, &primitives);
     let mut nodes = nodes_to_clean(context, node);
     nodes.retain(|node| !is_to_be_fenced(context, node));
     for node in nodes {

@@ -20,7 +20,7 @@ use crate::core::remotes::record_maintenance;
 use crate::core::shared::{ActionKey, SharedChange};
 use crate::core::status_change::StatusChange;
 use crate::core::unproven_checks::name_unproven_checks;
-use crate::core::{Operation, RecurringKey, StateChange, Work, base_name, refreshed_primaries};
+use crate::core::{Operation, RecurringKey, StateChange, Work, base_name};
 
 /// How many commands are open before further ones wait for a tick, which is due at once. A command needs several times the memory of
 /// its step, and a large cluster begins with a probe for each resource on each node.
@@ -77,8 +77,6 @@ impl Executor {
             }
             StepWork::CancelRecurring { action, interval_ms } => {
                 let key = RecurringKey { resource: resource.to_owned(), action: action.to_string(), interval_ms: *interval_ms };
-                // In maintenance, somebody may change the roles by hand.
-                refreshed_primaries::forget(context, resource, &node);
                 context.change_state(StateChange::RecurringCancelled { node, key });
             }
         }

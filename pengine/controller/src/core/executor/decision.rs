@@ -114,6 +114,8 @@ impl Executor {
         }
         let number = self.transitions.count() + 1;
         keep_input(context, number, changed.as_ref(), has_only_probes);
+        // This comes after the input is kept, so that a replay finds what the decision has found. It comes before the first command, so
+        // that no later coordinator sees a start without its assignment.
         self.store_assignments(context, decision.assignments, decision.is_provisional);
         note_owed_notifications(context, number, &plan);
         context.publish(Happening::Planned { number, actions: plan.steps.len(), cause });
@@ -196,8 +198,6 @@ fn makes_progress(context: &Context, fencer: &Fencer, runner: &TransitionRunner)
     runner.can_act(|step| !is_fencing_retry(context, step)) && !targets.any(|target| fencer.is_delayed(target, context.now))
 }
 
-/// This comes after the input is kept, so that a replay finds what the decision has found. It comes before the first command, so that
-/// no later coordinator sees a start without its assignment.
 /// Leaves out what only the coordinator knows to be harmful.
 fn without_harmful_steps(context: &Context, plan: Plan) -> Plan {
     // The scheduler also unfences a pending node. That has to wait for its daemon, whose join leads to a new decision.

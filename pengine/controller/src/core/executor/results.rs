@@ -1,5 +1,7 @@
 //! Records the results of operations, and draws their consequences.
 
+use pengine::base_name;
+use pengine::careful::PLANNED_START;
 use pengine::cib::ElementRef;
 use pengine::record::Entry;
 use pengine_control::Happening;
@@ -12,6 +14,7 @@ use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
 use super::refusals::note_refusal;
 use super::{ActionPlace, Executor, due_restarts};
+use crate::core::attributes::{set_transient_attribute, transient_attribute};
 use crate::core::context::Context;
 use crate::core::fencing::FencerInput;
 use crate::core::fencing::inquiries::doubt_unfencing;
@@ -23,8 +26,18 @@ use crate::core::status_change::{SHUTDOWN_LOCK, StatusChange};
 use crate::core::unproven_checks::note_checked_monitor;
 use crate::core::{
     CallEnd, CallResult, Command, CoreOutput, Digests, Operation, RecordedResult, RecurringKey, ReportSource, StateChange, Work,
-    WorkerReport, recording, refreshed_primaries,
+    WorkerReport, recording, serving_primaries,
 };
+
+/// No decision follows a complete transition, so the record of a planned start has to end with that start (NODE-102).
+fn end_planned_start(context: &mut Context, operation: &Operation) {
+    if matches!(operation.action.as_str(), "start" | "migrate_from") {
+        let name = format!("{PLANNED_START}{}", base_name(&operation.resource));
+        if transient_attribute(context.document.cib(), &operation.node, &name).is_some() {
+            set_transient_attribute(context, &operation.node, &name, None);
+        }
+    }
+}
 
 /// Whether the actions that wait for an operation may begin (EXEC-7).
 fn counts_as_success(operation: &Operation, result: &CallResult) -> bool {
@@ -209,7 +222,8 @@ impl Executor {
         note_early_failure(context, &operation, &result);
         note_arrival(context, &operation, &result);
         note_promotion(context, &operation, &result);
-        refreshed_primaries::forget_after(context, &operation, &result);
+        serving_primaries::follow_role(context, &operation, &result);
+        end_planned_start(context, &operation);
         note_checked_monitor(context, &operation, &result);
         forget_finished_migrations(context, &operation, &result);
         follow_result(context, &operation, &result);

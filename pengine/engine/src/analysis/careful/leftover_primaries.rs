@@ -2,9 +2,10 @@
 //!
 //! The scheduler would choose between the two by their scores, and the one that was found lacks all writes since that failover.
 
+use super::AssignmentChange;
 use super::placement::has_monitor;
 use crate::analysis::record::Entry;
-use crate::cib::ElementRef;
+use crate::cib::{ElementRef, parse_integer};
 use crate::model::{NodeId, Places, ResourceId, Role, SERVING_PRIMARY, SchedulerState};
 
 /// How strong a primary's claim to its role is, by its history. The weakest comes first.
@@ -14,8 +15,9 @@ enum Standing {
     Found,
     /// A probe has found it, and its monitor has succeeded. An unmanaged leftover primary gets a monitor, too.
     Monitored,
-    /// The cluster has promoted it, and it is serving. Or it was serving when a refresh dropped its history.
-    Promoted,
+    /// The cluster has promoted it at this time, in seconds since the epoch. A later promotion has replaced an earlier one, even if
+    /// that node returns with its history. The time is 0 for a monitored primary that was marked at a refresh.
+    Promoted(i64),
 }
 
 /// The nodes of the primaries that have to give up their role, by primitive.
@@ -45,21 +47,13 @@ fn promoted_on(run: &SchedulerState<'_>, leaf: ResourceId) -> Option<NodeId> {
     (run[leaf].role == Role::Promoted && !run[leaf].failed && run[node].is_online_clean()).then_some(node)
 }
 
-/// None if it has failed, or if it was promoted and its monitor has not confirmed that. Maintenance ends the monitors, and somebody may
-/// have changed the roles by hand meanwhile.
+/// The least standing of the primitives in an instance.
 fn standing(run: &SchedulerState<'_>, instance: ResourceId) -> Option<Standing> {
-    let mut least = Standing::Promoted;
+    let mut least = Standing::Promoted(i64::MAX);
     for leaf in run.cluster.leaves(instance) {
         let node = promoted_on(run, leaf)?;
-        if run[node].attribute(&format!("{SERVING_PRIMARY}{}", run[leaf].xml_id)).is_some() {
-            continue;
-        }
-        let history = run.history_on(leaf, node)?;
-        let own = Standing::of(history);
-        if own == Standing::Promoted && !is_monitored(history) && has_monitor(run, leaf) {
-            return None;
-        }
-        least = least.min(own);
+        let mark = run[node].attribute(&format!("{SERVING_PRIMARY}{}", run[leaf].xml_id));
+        least = least.min(Standing::of(run.history_on(leaf, node)?, mark)?);
     }
     Some(least)
 }
@@ -73,32 +67,57 @@ fn reports_primary(entry: &Entry<'_>) -> bool {
 }
 
 impl Standing {
-    /// That of a primary with this history.
-    fn of(history: ElementRef<'_>) -> Self {
-        let is_own_work = |entry: Entry<'_>| {
+    /// That of a primary with this history and this mark. None if only an old promotion speaks for it: maintenance ends the marks and
+    /// the monitors, and somebody may have changed the roles by hand meanwhile.
+    fn of(history: ElementRef<'_>, mark: Option<&str>) -> Option<Self> {
+        if let Some(mark) = mark {
+            return Some(Self::Promoted(parse_integer(mark).unwrap_or(0)));
+        }
+        let is_own_work = |entry: &Entry<'_>| {
             entry.interval_ms() == 0 && !entry.is_probe() && !entry.is_pending() && entry.operation() != "notify"
         };
-        if Entry::all_in(history).any(is_own_work) {
-            Self::Promoted
-        } else if is_monitored(history) {
-            Self::Monitored
-        } else {
-            Self::Found
+        let own_work = Entry::all_in(history).filter(is_own_work).max_by_key(Entry::call);
+        match (own_work, is_monitored(history)) {
+            (Some(entry), true) => Some(Self::Promoted(entry.changed_at().unwrap_or(0))),
+            (Some(_), false) => None,
+            (None, true) => Some(Self::Monitored),
+            (None, false) => Some(Self::Found),
         }
     }
 }
 
-/// The nodes of the primaries that a running monitor confirms, and that no other one outranks. It gets the histories of one primitive,
-/// each with its node. Without that monitor, as in maintenance, somebody may have changed the roles by hand.
+/// The nodes of the primaries that keep their standing through a refresh, each with the time for its mark. These are the ones that the
+/// cluster has promoted, or else the monitored ones. It gets the histories of one primitive, each with its node.
 #[must_use]
-pub fn serving_primaries<'c>(histories: &[(&'c str, ElementRef<'c>)], is_marked: impl Fn(&str) -> bool) -> Vec<&'c str> {
-    let (mut best, mut confirmed) = (None, Vec::new());
+pub fn serving_primaries<'c>(
+    histories: &[(&'c str, ElementRef<'c>)],
+    mark_on: impl Fn(&str) -> Option<&'c str>,
+) -> Vec<(&'c str, i64)> {
+    let (mut promoted, mut monitored, mut has_unconfirmed) = (Vec::new(), Vec::new(), false);
     for &(node, history) in histories {
         let newest = Entry::all_in(history).filter(|entry| entry.operation() != "notify").max_by_key(Entry::call);
-        let Some(newest) = newest.filter(reports_primary) else { continue };
-        let standing = if is_marked(node) { Standing::Promoted } else { Standing::of(history) };
-        best = best.max(Some(standing));
-        confirmed.extend((newest.interval_ms() > 0).then_some((node, standing)));
+        if !newest.is_some_and(|newest| reports_primary(&newest)) {
+            continue;
+        }
+        match Standing::of(history, mark_on(node)) {
+            Some(Standing::Promoted(time)) => promoted.push((node, time)),
+            Some(Standing::Monitored) => monitored.push((node, 0)),
+            Some(Standing::Found) => {}
+            None => has_unconfirmed = true,
+        }
     }
-    confirmed.into_iter().filter(|&(_, standing)| Some(standing) == best).map(|(node, _)| node).collect()
+    if promoted.is_empty() && !has_unconfirmed { monitored } else { promoted }
+}
+
+/// Removes the marks of the primaries that the cluster neither manages nor monitors. It would not notice a change of roles by hand.
+pub(super) fn ended_marks(run: &SchedulerState<'_>) -> Vec<AssignmentChange> {
+    let mut changes = Vec::new();
+    for (leaf, resource) in run.cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && !resource.managed) {
+        let Some(node) = promoted_on(run, leaf) else { continue };
+        let name = format!("{SERVING_PRIMARY}{}", resource.xml_id);
+        if run[node].attribute(&name).is_some() && (resource.maintenance || !has_monitor(run, leaf)) {
+            changes.push(AssignmentChange { node: run[node].name.clone(), name, value: None });
+        }
+    }
+    changes
 }

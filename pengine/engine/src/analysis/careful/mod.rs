@@ -23,6 +23,7 @@ mod leftover_primaries;
 mod migrations;
 mod placement;
 mod plan;
+mod planned_starts;
 mod probes_first;
 mod refusals;
 mod removed_order;
@@ -53,7 +54,7 @@ pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
-pub use crate::model::{ASSIGNED, AWAITS_TRIAL, MIN_AVAILABLE, SERVING_PRIMARY, SPREAD_MAX, SPREAD_OVER};
+pub use crate::model::{ASSIGNED, AWAITS_TRIAL, MIN_AVAILABLE, PLANNED_START, SERVING_PRIMARY, SPREAD_MAX, SPREAD_OVER};
 use crate::model::{BanReason, PinReason, Precautions, SchedulerState, Settings, Task};
 use crate::schedule::{Schedule, Snapshot, schedule, schedule_stored};
 
@@ -125,6 +126,7 @@ impl<'c> Schedule<'c> {
     fn prepared(&self) -> Option<Self> {
         let precautions = [
             Self::with_repeated_stops,
+            Self::with_planned_starts,
             Self::without_hopeless_waits,
             Self::with_contained_probes,
             Self::with_bans,
@@ -198,6 +200,7 @@ impl<'c> Schedule<'c> {
             || unfenced_nodes::has_any(cluster)
             || self.may_start_without_data()
             || migrations::is_any_diverted(cluster)
+            || !planned_starts::stored(cluster).is_empty()
             || cordon::is_broken(cluster)
             || self.needs_placer()
     }

@@ -3,11 +3,12 @@
 use rustc_hash::{FxHashMap, FxHashSet};
 use smol_str::SmolStr;
 
-use crate::model::{ASSIGNED, AWAITS_TRIAL, SERVING_PRIMARY};
+use crate::model::{ASSIGNED, AWAITS_TRIAL, PLANNED_START, SERVING_PRIMARY};
 use crate::read::history::failure_attributes::is_special;
 
 /// How the names of node attributes begin that are about one resource.
-const RESOURCE_ATTRIBUTES: [&str; 6] = ["fail-count-", "last-failure-", "master-", ASSIGNED, AWAITS_TRIAL, SERVING_PRIMARY];
+const RESOURCE_ATTRIBUTES: [&str; 7] =
+    ["fail-count-", "last-failure-", "master-", ASSIGNED, AWAITS_TRIAL, PLANNED_START, SERVING_PRIMARY];
 
 /// Returns a name without the number of an instance, and without an operation: `web` for `web:1#start_0`.
 pub(crate) fn stem(name: &str) -> &str {

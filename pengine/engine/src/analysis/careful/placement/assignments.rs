@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use crate::analysis::careful::leftover_primaries;
 use crate::model::{ASSIGNED, BanReason, Cluster, NodeId, ResourceId, Role};
 use crate::schedule::Schedule;
 
@@ -114,6 +115,8 @@ impl Schedule<'_> {
     #[must_use]
     pub fn assignment_changes(&self) -> Vec<AssignmentChange> {
         let mut changes = self.trial_changes();
+        changes.extend(self.planned_start_changes());
+        changes.extend(leftover_primaries::ended_marks(&self.run));
         // An excerpt is a careful decision only if it changes no assignment.
         if !self.is_excerpt() {
             changes.extend(self.attribute_changes(ASSIGNED, self.assignments()));
@@ -122,7 +125,7 @@ impl Schedule<'_> {
     }
 
     /// What gives the online nodes exactly these attributes with a prefix. They are by node and primitive.
-    pub(super) fn attribute_changes<'s>(
+    pub(in crate::analysis::careful) fn attribute_changes<'s>(
         &'s self,
         prefix: &str,
         mut wanted: BTreeMap<(NodeId, &'s str), String>,

@@ -1,0 +1,63 @@
+"""A promotion from before a maintenance gives no claim, even if the clone has no monitors.
+
+Situation: db has no monitors. In maintenance, the administrator switches the primary by hand, and refreshes only its
+new node. Then maintenance ends.
+Right result: the new primary, which has the best score and is the only one, is left alone.
+Rules: NODE-101.
+"""
+
+CONFIG = """
+node 1: n1
+node 2: n2
+node 3: n3
+primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
+primitive db ocf:drill:Scored
+clone dbs db meta promotable=true
+"""
+# The rig expects one primary of each service, so each instance has its own name in the trace, such as db-n1.
+# A primary has the score in /run/drill/score, or else 100. A replica has 10.
+AGENTS = {
+    "Scored": """#!/bin/sh
+service=db-$(cat /run/drill/name)
+OCF_RESOURCE_INSTANCE=$service /usr/lib/ocf/resource.d/drill/Trace "$@"
+status=$?
+case $1 in start | promote | demote | monitor)
+    case $(cat "/run/drill/$service.state" 2>/dev/null) in
+    promoted) score=$(cat /run/drill/score 2>/dev/null || echo 100) ;;
+    started) score=10 ;;
+    *) exit $status ;;
+    esac
+    crm_attribute --lifetime reboot --name master-db --update "$score" ;;
+esac
+exit $status
+"""
+}
+
+
+def primaries(c):
+    states = {node: c.file(node, f"db-{node}.state") for node in c.nodes + c.remotes if c.is_on(node)}
+    return [node for node, state in states.items() if state.exists() and state.read_text() == "promoted\n"]
+
+
+def promote_by_hand(c, node):
+    c.file(node, "score").write_text("1000\n")
+    c.file(node, f"db-{node}.state").write_text("promoted\n")
+
+
+def steps(c):
+    c.start()
+    c.wait(lambda: primaries(c), "db gets no primary")
+    [former] = primaries(c)
+    serving, third = (node for node in c.nodes if node != former)
+    c.run(third, "crm_attribute --name maintenance-mode --update true")
+    c.watch(6)
+    c.file(former, f"db-{former}.state").write_text("started\n")
+    promote_by_hand(c, serving)
+    c.mark()
+    c.forbid(f"{serving} db-n. (demote|stop) begins", "the only primary is demoted")
+    c.run(third, f"crm_resource --refresh --resource db --node {serving}")
+    c.wait(f"{serving} db-n. probe done", "the refresh leads to no probe")
+    c.watch(5)
+    c.run(third, "crm_attribute --name maintenance-mode --update false")
+    c.watch(12)
+    c.expect(primaries(c) == [serving], f"the primaries are {primaries(c)}")
