@@ -92,7 +92,7 @@ pub enum Input {
     /// Quorum has changed, but not the members.
     QuorumChanged(bool),
     /// Corosync's list of possible nodes, its members or its settings have changed.
-    CorosyncChanged(NodeList, CorosyncState),
+    CorosyncChanged(NodeList, Box<CorosyncState>),
     /// A part of a message has arrived, from the node with this number.
     MessagePart(NodeId, Vec<u8>),
     /// The connection to the cluster is lost, for this reason.

@@ -312,7 +312,7 @@ impl World {
     }
 
     fn corosync_input(&self, members: &BTreeSet<u32>) -> Input {
-        Input::CorosyncChanged(node_list(self.site), self.corosync_state(members))
+        Input::CorosyncChanged(node_list(self.site), Box::new(self.corosync_state(members)))
     }
 
     fn corosync_state(&self, members: &BTreeSet<u32>) -> CorosyncState {
@@ -323,7 +323,7 @@ impl World {
             device_sync_ms: if let Quorum::Device(sync_ms) = self.site.quorum { Some(sync_ms) } else { None },
             has_exclusive_quorum: self.site.quorum != Quorum::TwoNode,
             cluster_name: Some("simulated".to_owned()),
-            counting: None,
+            ..CorosyncState::default()
         }
     }
 

@@ -331,7 +331,7 @@ impl Listener {
     fn run(mut self, mut waiting: EventReceiver) {
         let mut sync = QuorumSync::default();
         let mut waits_until = None;
-        self.own_messages.forward(Input::CorosyncChanged(self.node_list.clone(), self.state.clone()));
+        self.own_messages.forward(Input::CorosyncChanged(self.node_list.clone(), Box::new(self.state.clone())));
         loop {
             let wait = waits_until.map_or(QUIET, |at: Instant| at.saturating_duration_since(Instant::now()));
             let mut events = match waiting.take(wait) {
@@ -402,7 +402,7 @@ impl Listener {
             return None;
         }
         (self.node_list, self.state) = present.clone();
-        Some(Input::CorosyncChanged(present.0, present.1))
+        Some(Input::CorosyncChanged(present.0, Box::new(present.1)))
     }
 
     /// Ends corosync, so that the other nodes can continue. Then it ends the daemon in order, with its services.

@@ -11,6 +11,8 @@ use super::{RELOADING, map};
 
 /// The largest number of nodes that corosync supports.
 const MAX_COUNT: u32 = 384;
+/// How many links corosync supports.
+const MAX_LINKS: u32 = 8;
 const PREFIX: &str = "nodelist.node.";
 
 /// A node of corosync's list.
@@ -22,6 +24,8 @@ pub(super) struct ListedNode {
     /// The name of its host, if the list has that as the first address.
     pub(super) host: Option<String>,
     pub(super) votes: u32,
+    /// Those of its links that the list gives as IP addresses.
+    pub(super) addresses: Vec<IpAddr>,
 }
 
 fn is_name(address: &str) -> bool {
@@ -47,7 +51,11 @@ pub(super) fn read(map: &cmap::Handle) -> Result<Vec<ListedNode>, CsError> {
         let (id, address) = (map::number(map, &key("nodeid"))?.map(NodeId), map::text(map, &key("ring0_addr"))?);
         if id.is_some() || address.is_some() {
             let (name, votes) = (map::text(map, &key("name"))?, map::number(map, &key("quorum_votes"))?.unwrap_or(1));
-            nodes.push(ListedNode { id, name, host: address.filter(|address| is_name(address)), votes });
+            let mut addresses = Vec::new();
+            for link in 0..MAX_LINKS {
+                addresses.extend(map::text(map, &key(&format!("ring{link}_addr")))?.and_then(|text| text.parse::<IpAddr>().ok()));
+            }
+            nodes.push(ListedNode { id, name, host: address.filter(|address| is_name(address)), votes, addresses });
         } else if index > last {
             break;
         }
@@ -65,6 +73,18 @@ fn check_no_reload(map: &cmap::Handle) -> Result<(), CsError> {
 pub(super) fn names_by_id(nodes: &[ListedNode]) -> BTreeMap<String, Option<String>> {
     let entry = |node: &ListedNode| Some((node.id?.to_string(), node.name.clone().or_else(|| node.host.clone())));
     nodes.iter().map(entry).collect::<Option<_>>().unwrap_or_default()
+}
+
+/// The addresses of all links, each with the name of its node.
+pub(super) fn names_by_address(nodes: &[ListedNode]) -> BTreeMap<String, String> {
+    let mut found = BTreeMap::new();
+    for node in nodes {
+        for address in &node.addresses {
+            let name = node.name.clone().or_else(|| node.host.clone()).unwrap_or_else(|| address.to_string());
+            found.insert(address.to_string(), name);
+        }
+    }
+    found
 }
 
 #[cfg(test)]

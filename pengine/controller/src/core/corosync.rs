@@ -1,6 +1,6 @@
 //! What corosync says beside members and quorum, and the time limits that follow from it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::fencing::WatchdogObstacle;
 use pengine::votes::Counting;
@@ -29,6 +29,9 @@ pub struct CorosyncState {
     /// How it counts votes on this node.
     #[serde(default)]
     pub counting: Option<Counting>,
+    /// The IP addresses of all links in its list, each with the name of its node.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub addresses: BTreeMap<String, String>,
 }
 
 /// Corosync's own defaults, for a node that was told nothing.
@@ -42,6 +45,7 @@ impl Default for CorosyncState {
             has_exclusive_quorum: false,
             cluster_name: None,
             counting: None,
+            addresses: BTreeMap::new(),
         }
     }
 }

@@ -98,6 +98,11 @@ pub enum Rejection {
     PastLimit(pengine::Excess),
     #[error("{UNCHANGED} {0} {OVERRIDE}")]
     Typo(String),
+    #[error(
+        "{UNCHANGED} {address} is the address that corosync uses for {node}. A stop of {resource} would remove it and cut that node off. \
+         Give {resource} an address that no machine has"
+    )]
+    AddressOfNode { resource: String, address: String, node: String },
     #[error("{UNCHANGED} {0}")]
     UnusableName(String),
     #[error("{UNCHANGED} the change has errors: {}. Correct them. {OVERRIDE}", .0.join(". "))]

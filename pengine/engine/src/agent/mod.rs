@@ -36,8 +36,8 @@ pub(crate) use failures::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount
 pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, ValueType};
 pub use model::{Activity, AgentModel, DataLock, Instance, NOT_RUNNING, Reply};
 pub use name::{AgentClass, AgentName, AgentNameError};
-pub use needs::needs_all_nodes_at_start;
 pub(crate) use needs::{Need, has_need, known_as};
+pub use needs::{floating_address, needs_all_nodes_at_start};
 pub use parse::MetadataError;
 pub use paths::{PathKind, mount_point_of_unit};
 pub(crate) use paths::{needed_path, provided_path, usual_configurations, usual_programs};

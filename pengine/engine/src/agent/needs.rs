@@ -1,5 +1,9 @@
 //! What well-known agents need from the configuration, as their own documentation says. Their meta-data can't express it.
 
+use std::net::IpAddr;
+
+use crate::cib::ConfiguredResource;
+
 /// Something that is true of an agent, or that it needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Need {
@@ -155,6 +159,14 @@ pub(crate) fn known_as<'a>(provider: Option<&str>, agent: &'a str) -> &'a str {
 /// Whether the agent with this type has a need.
 pub(crate) fn has_need(agent: &str, need: Need) -> bool {
     AGENTS.iter().any(|(name, needs)| *name == agent && needs.contains(&need))
+}
+
+/// The address that a primitive adds to its node when it starts, and removes when it stops.
+#[must_use]
+pub fn floating_address(resource: ConfiguredResource<'_>) -> Option<IpAddr> {
+    resource.agent().filter(|agent| has_need(agent, Need::Address))?;
+    let address = resource.parameter("ip").or_else(|| resource.parameter("ipv6addr"))?;
+    address.split('/').next()?.trim().parse().ok()
 }
 
 /// Whether the agent with this type can promote outdated data if a cold start doesn't wait for all nodes.

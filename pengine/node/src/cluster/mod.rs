@@ -289,7 +289,7 @@ impl ClusterNode {
             Input::ViewChanged(view) => self.handle_view(view),
             Input::QuorumChanged(quorum) => self.handle_quorum(quorum),
             Input::CorosyncChanged(node_list, corosync) => {
-                (self.node_list, self.corosync) = (node_list, corosync);
+                (self.node_list, self.corosync) = (node_list, *corosync);
                 self.tell_coordinator_of_corosync();
             }
             Input::MessagePart(from, part) => self.handle_part(from, &part),

@@ -1,10 +1,11 @@
 //! Refuses a change that gives the configuration a new error. Errors that it had before block nothing.
 
+use pengine::agent::floating_address;
 use pengine::check::{
     Code, Finding, changed_parts, check_change, name_problem, new_findings, node_attribute_doubt, node_attribute_problem,
     ticket_typo,
 };
-use pengine::cib::ElementRef;
+use pengine::cib::{ConfiguredResource, ElementRef};
 use pengine::{Cib, Severity};
 use pengine_control::{AgentRequest, Change, CibChange, NodeChange};
 use serde::{Deserialize, Serialize};
@@ -96,12 +97,33 @@ fn pair_names(cib: &Cib) -> impl Iterator<Item = &str> {
     elements.filter(|element| element.name() == "nvpair").filter_map(|pair| pair.attr("name"))
 }
 
+/// Fails if a change makes a floating address of one that corosync uses. The agent would take it for its own, and its first stop would
+/// cut that node off.
+fn check_new_addresses(context: &Context, after: &Cib) -> Result<(), Rejection> {
+    let Some(corosync) = context.members.corosync() else { return Ok(()) };
+    for (resource, address) in floating_addresses(after) {
+        if let Some(node) = corosync.addresses.get(&address)
+            && !floating_addresses(context.document.cib()).any(|known| known == (resource, address.clone()))
+        {
+            return Err(Rejection::AddressOfNode { resource: resource.to_owned(), address, node: node.clone() });
+        }
+    }
+    Ok(())
+}
+
+/// The primitives that move an address, each with that.
+fn floating_addresses(cib: &Cib) -> impl Iterator<Item = (&str, String)> {
+    let primitives = cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| at.name() == "primitive");
+    primitives.filter_map(|primitive| Some((primitive.id()?, floating_address(ConfiguredResource::of(primitive))?.to_string())))
+}
+
 pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: &Draft) -> Result<(), Rejection> {
     let before = context.document.before(draft);
     check_records_in_draft(before, &draft.cib)?;
     let checks = pending.terms.checks;
     if checks != Checks::Nothing {
         check_new_names(before, &draft.cib)?;
+        check_new_addresses(context, &draft.cib)?;
     }
     let is_checked = match &pending.change {
         ConfigurationChange::Command(change) => may_write_anything(change),

@@ -1,6 +1,7 @@
 //! Tests in which the parts of a core work together.
 #![allow(clippy::unwrap_used)]
 
+mod addresses;
 pub(super) mod bench;
 mod fenceable_nodes;
 mod fencing;

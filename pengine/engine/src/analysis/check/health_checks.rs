@@ -15,10 +15,11 @@ pub(super) fn check(collector: &mut FindingCollector<'_>) {
             Some(_) if !owner.is_some_and(can_have_checks) => {
                 let message = format!(
                     "{name} is a health check only on a recurring monitor of a running service; write it as in 'op monitor \
-                     interval=10s {name}=...'"
+                     interval=10s {name}=...', or set RESOURCE.monitor.{name}"
                 );
-                // An agent may have a parameter with this name.
-                if is_of_operation {
+                // An OCF agent may have a parameter with this name, but a unit or an init script has none.
+                let class = owner.and_then(|owner| owner.attribute("class"));
+                if is_of_operation || matches!(class, Some("systemd" | "lsb" | "service")) {
                     collector.typo(Code::MisplacedSetting, pair, "name", message);
                 } else {
                     collector.warn(Code::MisplacedSetting, pair, "name", message);
