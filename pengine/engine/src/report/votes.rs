@@ -119,6 +119,9 @@ impl Tally {
 
     fn device_fault(&self) -> Option<String> {
         Some(match self.faulty_device()? {
+            (nodes, DeviceState::Forgotten) => {
+                format!("corosync on {nodes} runs without the quorum device, as after 'pengine cluster go-on-alone'")
+            }
             (nodes, DeviceState::Stopped) => format!("corosync-qdevice isn't running on {nodes}"),
             (nodes, _) if self.absent.is_empty() => {
                 format!("the quorum device gives {nodes} no vote, probably because its server can't be reached")
@@ -131,6 +134,7 @@ impl Tally {
 
     fn device_repair(&self) -> Option<String> {
         Some(match self.faulty_device()? {
+            (_, DeviceState::Forgotten) => "run 'pengine cluster return-to-normal'".to_owned(),
             (nodes, DeviceState::Stopped) => format!("run 'systemctl enable --now corosync-qdevice' on {nodes}"),
             (nodes, _) => format!(
                 "start corosync-qnetd on the device's server, and open its port (TCP 5403); 'corosync-qdevice-tool -s' on {nodes} shows \

@@ -62,6 +62,8 @@ pub struct Device {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum DeviceState {
+    /// Its corosync has forgotten the device that other nodes know, as after `pengine cluster go-on-alone`.
+    Forgotten,
     /// `corosync-qdevice` doesn't run.
     Stopped,
     /// It runs, and gives no vote.
@@ -166,7 +168,7 @@ impl Votes {
             let value = sets.flat_map(|sets| pairs_named(sets, "instance_attributes", VOTES)).find_map(|pair| pair.attr("value"));
             records.extend(state.attr("uname").zip(value.and_then(Counting::of_record)));
         }
-        let strictest = records.values().max_by_key(|counting| counting.needed).cloned();
+        let strictest = records.values().max_by_key(|counting| (counting.needed, counting.device.is_some())).cloned();
         let counting = strictest.or_else(|| Counting::of_record(cib.section("status")?.attr(VOTES)?))?;
         Some(Self::with(cib, counting, &records))
     }
@@ -175,7 +177,7 @@ impl Votes {
         let mut voters = Vec::new();
         for (id, name) in cluster_nodes(cib).filter_map(|node| node.id().zip(node.attr("uname"))) {
             let device = match records.get(name) {
-                Some(own) => own.device.map(|device| device.state),
+                Some(own) => own.device.map(|device| device.state).or(counting.device.map(|_| DeviceState::Forgotten)),
                 None => counting.device.map(|device| if records.is_empty() { device.state } else { DeviceState::Unknown }),
             };
             let (votes, breaks_ties) =
@@ -247,7 +249,7 @@ const STACK: &str = "cluster-infrastructure";
 
 impl Voter {
     fn lacks_device(&self) -> bool {
-        matches!(self.device, Some(DeviceState::Stopped | DeviceState::Silent))
+        matches!(self.device, Some(DeviceState::Forgotten | DeviceState::Stopped | DeviceState::Silent))
     }
 }
 

@@ -72,6 +72,17 @@ fn lowered_votes_are_named_while_nodes_are_missing() {
     assert_eq!(trouble(true, &["expected=1 needed=1", "-"]), None, "corosync's list may have only one node");
 }
 
+/// NODE-99: `go-on-alone` takes the device from its node, and the return of the other node doesn't bring it back.
+#[test]
+fn a_node_that_has_forgotten_the_device_is_trouble() {
+    let forgotten = "expected=3 needed=2";
+    for nodes in [[forgotten, VOTING], [VOTING, forgotten]] {
+        let Some(VoteTrouble::SilentDevice(tally)) = trouble(true, &nodes) else { unreachable!() };
+        assert_eq!((tally.without_device.len(), tally.device), (1, Some(DeviceState::Forgotten)));
+    }
+    assert!(!Votes::of(&cluster(true, &[forgotten, VOTING])).unwrap().give_quorum_in(&cluster(true, &["", "-"])));
+}
+
 #[test]
 fn a_record_is_read_as_it_was_written() {
     let record = "expected=5 needed=3 lowered=yes node=1:2 tie-breaker=1 device=1:silent:30000 wait-for-all=yes watchdog=5000";
