@@ -143,7 +143,9 @@ impl IncidentReporter {
     async fn outcome(&self, notice: &Notice, survey: &Survey) -> Vec<String> {
         // The failure may have come directly after the look before the one that has found it.
         let since = notice.began.saturating_sub_unsigned(PAUSES.1.as_secs() + 1);
-        let mut past = self.records.actions_since(since).await.outcome(since, &notice.down, survey.groups.clone());
+        // The notice of the end is sent with a delay, in which another incident or a planned move may have begun.
+        let span = since..=notice.ended.unwrap_or(i64::MAX);
+        let mut past = self.records.actions(span).await.outcome(since, &notice.down, survey.groups.clone());
         past.effects.retain(|effect| effect.downtime_s.is_some());
         if notice.ended.is_some() {
             return past.sentences(Tense::Past);

@@ -1,6 +1,7 @@
 //! Reads what a notice needs of the disk. A notice is worth sending without that, so an error is only logged.
 
 use std::io;
+use std::ops::RangeInclusive;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
@@ -31,11 +32,12 @@ impl IncidentRecords {
         read("the evidence", move || store.all()).await
     }
 
-    pub(super) async fn actions_since(&self, since: i64) -> ActionLog {
+    /// The actions that began in a span of time.
+    pub(super) async fn actions(&self, span: RangeInclusive<i64>) -> ActionLog {
         let inputs = self.inputs.clone();
         let log = move || {
             let files = action_logs(&inputs)?;
-            Ok(ActionLog::of(files.iter().map(|(_, text)| ActionLog::parse(text).filter(|entry| entry.time >= since))))
+            Ok(ActionLog::of(files.iter().map(|(_, text)| ActionLog::parse(text).filter(|entry| span.contains(&entry.time)))))
         };
         read("the downtimes", log).await
     }

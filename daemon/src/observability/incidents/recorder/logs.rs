@@ -1,5 +1,6 @@
 //! Reads the part of the action log that the record hasn't closed yet.
 
+use std::collections::BTreeMap;
 use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -20,14 +21,15 @@ pub(super) struct LogReader {
     /// The action log is beside this directory.
     inputs: PathBuf,
     other_nodes: Option<Arc<dyn InputSource>>,
-    /// The time and the members for which the other nodes were asked, and their logs.
-    asked_for: Option<(Option<i64>, Vec<String>)>,
-    of_others: Vec<Vec<LogEntry>>,
+    /// The time of this node's last return, and the members, when the other nodes were asked.
+    asked_for: Option<(i64, Vec<String>)>,
+    /// Their logs, by node. A log stays when its node leaves, because it may be the only one that has seen a failover.
+    of_others: BTreeMap<String, Vec<LogEntry>>,
 }
 
 impl LogReader {
     pub(super) fn new(node: String, inputs: PathBuf, other_nodes: Option<Arc<dyn InputSource>>) -> Self {
-        Self { node, inputs, other_nodes, asked_for: None, of_others: Vec::new() }
+        Self { node, inputs, other_nodes, asked_for: None, of_others: BTreeMap::new() }
     }
 
     /// The actions, fencings and changes of the membership that have ended since some time, or else all.
@@ -38,20 +40,21 @@ impl LogReader {
             own.extend(part_of(&file.text, since, now));
         }
         // A node that was away has missed something, such as the stops on the last node that shut down.
-        let was_away = own.iter().any(|entry| entry.node == self.node && has_passage(entry, Passage::Joined));
-        let wanted = was_away.then(|| (since, members.to_vec()));
+        let last_return = own.iter().filter(|entry| entry.node == self.node && has_passage(entry, Passage::Joined));
+        let wanted = last_return.map(|entry| entry.time).max().map(|time| (time, members.to_vec()));
         // With a full disk, this node has the latest entries only in the memory of its writer.
         if wanted.is_some() && wanted != self.asked_for || is_action_log_full(&self.inputs) {
-            self.of_others = self.ask_others(since, now)?;
+            let answers = self.ask_others(since, now)?;
+            self.of_others.extend(answers);
             self.asked_for = wanted;
         }
-        for log in &mut self.of_others {
+        for log in self.of_others.values_mut() {
             log.retain(|entry| since.is_none_or(|since| entry.end() >= since));
         }
-        Ok(ActionLog::of([own].into_iter().chain(self.of_others.iter().cloned())))
+        Ok(ActionLog::of([own].into_iter().chain(self.of_others.values().cloned())))
     }
 
-    fn ask_others(&self, since: Option<i64>, now: i64) -> io::Result<Vec<Vec<LogEntry>>> {
+    fn ask_others(&self, since: Option<i64>, now: i64) -> io::Result<Vec<(String, Vec<LogEntry>)>> {
         let mut logs = Vec::new();
         // The span is empty, because the saved inputs in it are not needed. The logs come without an end.
         for sent in self.other_nodes.iter().flat_map(|others| others.inputs(since, since.or(Some(0)))) {
@@ -60,7 +63,7 @@ impl LogReader {
                 let packed = BASE64_STANDARD.decode(&file.content).map_err(io::Error::other)?;
                 entries.extend(part_of(&files::text(&packed).map_err(io::Error::other)?, since, now));
             }
-            logs.push(entries);
+            logs.push((sent.node, entries));
         }
         Ok(logs)
     }

@@ -56,6 +56,14 @@ impl Recorder {
         self.store.add(entries.into_iter().map(Line::Entry), now)
     }
 
+    /// Fetches what a node has missed while it was away, although it doesn't coordinate. If one of two nodes is lost, nobody else can
+    /// tell that any more, and the other one would take its own outdated log for an outage. In a larger cluster, it can still ask then.
+    fn catch_up(&mut self, now: i64, members: &[String]) -> io::Result<()> {
+        let Some(logs) = self.logs.as_mut().filter(|_| members.len() == 2) else { return Ok(()) };
+        let until = self.store.read(|contents| contents.checkpoint().map(|checkpoint| checkpoint.until))?;
+        logs.read(until, now, members).map(drop)
+    }
+
     /// `present` is called only if there is something to review, because it takes time in the event loop.
     fn record_incidents(
         &mut self,

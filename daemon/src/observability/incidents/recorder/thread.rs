@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 
 use futures_lite::future::block_on;
 use jiff::Timestamp;
-use pengine_controller::core::Core;
+use pengine_controller::core::{Core, Document};
 use pengine_node::Node;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::oneshot;
@@ -85,12 +85,15 @@ impl Recorder {
 
     fn look(&mut self, inspections: &Inspections, share: Option<&RecordSharing>) -> io::Result<()> {
         let send = |lines: Vec<String>| share.filter(|_| !lines.is_empty()).map_or((), |share| share(lines));
-        let glance = inspections.read_node(|node, _| Some((version_in_effect(node)?, node.coordinating_core().map(members))));
-        let Some((version, members)) = block_on(glance).flatten() else { return Ok(()) };
+        let glance = inspections
+            .read_node(|node, _| Some((version_in_effect(node)?, node.coordinating_core().is_some(), members_of(node)?)));
+        let Some((version, is_coordinator, members)) = block_on(glance).flatten() else { return Ok(()) };
         let now = Timestamp::now().as_second();
         let changes = self.record_changes(version, now).map(send);
-        if let Some(members) = members {
+        if is_coordinator {
             send(self.record_incidents(now, &members, || block_on(inspections.read(move |core| present(core, now))))?);
+        } else {
+            self.catch_up(now, &members)?;
         }
         changes
     }
@@ -104,12 +107,22 @@ fn version_in_effect(node: &Node) -> Option<pengine_control::Version> {
     }
 }
 
-fn members(core: &Core) -> Vec<String> {
-    let mut names: Vec<String> = core.document().online_members().into_iter().map(|member| member.name).collect();
+fn members_of(node: &Node) -> Option<Vec<String>> {
+    let of_coordinator = node.coordinating_core().map(Core::document);
+    of_coordinator.or_else(|| Some(node.clustered()?.replica().document())).map(members)
+}
+
+fn members(document: &Document) -> Vec<String> {
+    let mut names: Vec<String> = document.online_members().into_iter().map(|member| member.name).collect();
     names.sort();
     names
 }
 
 fn present(core: &Core, now: i64) -> Present {
-    Present { now, cib: core.document().cib().clone(), members: members(core), has_open_operations: core.has_open_operations() }
+    Present {
+        now,
+        cib: core.document().cib().clone(),
+        members: members(core.document()),
+        has_open_operations: core.has_open_operations(),
+    }
 }

@@ -1,18 +1,21 @@
 //! A year of three nodes, with their real files and simulated time.
 #![allow(clippy::unwrap_used)]
 
-use std::sync::Arc;
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex};
 
 use pengine::Cib;
 use pengine::agent::SecretNames;
 use pengine::cib::{EditableCib, TimeZone};
 use pengine::history::{Ending, LogEntry, LogEvent, LoggedFencing, LoggedOperation, Passage};
-use pengine_control::{OutageState, RecordEntry, Recorded, Version};
+use pengine_control::{NodeInputs, OutageState, RecordEntry, Recorded, Version};
 use pengine_controller::configuration_log;
 use tempfile::TempDir;
 
 use super::{ChangeFinder, Present, Recorder};
+use crate::disk::shared_inputs::{Selection, page};
 use crate::disk::{Archive, RecordStore, Store, append_to_action_log, saved_configurations};
+use crate::membership::InputSource;
 use crate::membership::record_sync::{Letter, Outbox};
 
 const NAMES: [&str; 3] = ["n1", "n2", "n3"];
@@ -57,12 +60,14 @@ struct Cluster {
     /// How many changes people have made. Each adds a password.
     changes: u32,
     web_on: usize,
+    /// The node that logs nothing, because it is off.
+    away: Option<usize>,
 }
 
 impl Cluster {
     fn start() -> Self {
         let nodes = NAMES.map(Node::blank).into();
-        let mut cluster = Self { nodes, coordinator: 0, now: START, epoch: 0, score: 0, changes: 0, web_on: 0 };
+        let mut cluster = Self { nodes, coordinator: 0, now: START, epoch: 0, score: 0, changes: 0, web_on: 0, away: None };
         cluster.save("pengine");
         cluster.log(0, operation("start", Ending::Done, 0));
         cluster.wait(100);
@@ -119,7 +124,7 @@ impl Cluster {
 
     fn log(&self, node: usize, event: LogEvent) {
         let entry = LogEntry { time: self.now, node: NAMES[node].to_owned(), event };
-        for node in &self.nodes {
+        for (_, node) in self.nodes.iter().enumerate().filter(|&(at, _)| Some(at) != self.away) {
             append_to_action_log(node.archive.folder(), std::slice::from_ref(&entry)).unwrap();
         }
     }
@@ -284,4 +289,40 @@ fn after_a_power_loss_of_all_nodes_the_beginning_of_the_outage_is_unknown() {
     cluster.wait(100);
     let last = cluster.nodes[1].saved_record().pop().unwrap();
     assert!(matches!(&last.what, Recorded::Outage(outage) if outage.began_earlier && outage.length_ms == Some(1000)), "{last:?}");
+}
+
+/// The other one of two nodes. It has the folder of its inputs as long as it answers.
+#[derive(Debug)]
+struct Peer(Mutex<Option<PathBuf>>);
+
+impl InputSource for Peer {
+    fn inputs(&self, since: Option<i64>, until: Option<i64>) -> Vec<NodeInputs> {
+        let Some(folder) = self.0.lock().unwrap().clone() else { return Vec::new() };
+        let mut inputs = NodeInputs::default();
+        inputs.files = page(&folder, Selection { since, until, below: None }).unwrap().files;
+        vec![inputs]
+    }
+}
+
+/// NODE-100: the only witness of a failover leaves before the record has closed that part of the log.
+#[test]
+fn a_node_that_has_missed_a_failover_invents_no_outage_when_it_is_left_alone() {
+    let mut cluster = Cluster::start();
+    let peer = Arc::new(Peer(Mutex::new(Some(cluster.nodes[1].archive.folder().to_owned()))));
+    let mut first = cluster.nodes.remove(0);
+    first.recorder = first.recorder.with_incidents("n1".to_owned(), first.archive.folder().to_owned(), Some(peer.clone()));
+    cluster.nodes.insert(0, first);
+    (cluster.away, cluster.coordinator, cluster.web_on) = (Some(0), 1, 1);
+    cluster.log(0, passage(Passage::Lost));
+    cluster.now += 5;
+    cluster.log(1, operation("start", Ending::Done, 2000));
+    cluster.wait(10);
+    cluster.away = None;
+    cluster.log(0, passage(Passage::Joined));
+    cluster.log(0, probe(7));
+    cluster.nodes[0].recorder.catch_up(cluster.now, &["n1".to_owned(), "n2".to_owned()]).unwrap();
+    *peer.0.lock().unwrap() = None;
+    cluster.coordinator = 0;
+    cluster.wait(10);
+    assert_eq!(cluster.outages(), [(OutageState::Over, Some(7000))]);
 }

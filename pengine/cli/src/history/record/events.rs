@@ -89,13 +89,15 @@ pub(super) fn of(entries: &[RecordEntry]) -> Vec<Event<'_>> {
     events
 }
 
-/// Within one second, causes come before their effects.
+/// Within one second, causes come before their effects. An outage belongs to the last cause, and a change is a likelier one than a
+/// request such as a cleanup.
 fn rank(what: &Recorded) -> u8 {
     match what {
-        Recorded::Change { .. } | Recorded::Request { .. } => 0,
-        Recorded::Failure { .. } | Recorded::NodeLost { .. } => 1,
-        Recorded::Outage(_) => 3,
-        _ => 2,
+        Recorded::Request { .. } => 0,
+        Recorded::Change { .. } => 1,
+        Recorded::Failure { .. } | Recorded::NodeLost { .. } => 2,
+        Recorded::Outage(_) => 4,
+        _ => 3,
     }
 }
 

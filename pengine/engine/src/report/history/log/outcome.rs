@@ -26,8 +26,13 @@ impl LogEntry {
         self.operation().filter(|call| call.interval_ms.is_none())?.transition.as_deref()
     }
 
+    /// A node that is fenced on request loses its power before anybody misses it.
     fn is_loss_of_node(&self) -> bool {
-        matches!(self.event, LogEvent::Membership { change: Passage::Lost, .. })
+        match &self.event {
+            LogEvent::Membership { change, .. } => *change == Passage::Lost,
+            LogEvent::Fencing(fencing) => fencing.result == Ending::Done && fencing.action != "on",
+            _ => false,
+        }
     }
 }
 
