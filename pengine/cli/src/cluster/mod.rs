@@ -7,7 +7,6 @@ mod corosync_check;
 mod doctor;
 pub(super) mod files;
 mod handover;
-mod hold;
 mod lifecycle;
 mod machine;
 mod patience;

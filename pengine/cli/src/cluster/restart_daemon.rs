@@ -47,7 +47,7 @@ pub(super) fn run(steering: &Steering, is_dry_run: bool) -> Result<(), CommandEr
     print_line(&format!("Restarting pengined on {node}; its services keep running"))?;
     print_line(
         "If the new daemon doesn't start, run 'pengine property maintenance-mode=true' on another node. Otherwise this one is \
-         fenced after five minutes, or after daemon-restart-timeout while the DC runs 0.1.3",
+         fenced after five minutes, or sooner if the coordinator has not been upgraded from 0.1.3 yet",
     )?;
     let old_process = unit_property("MainPID")?;
     announce(steering, &node, Some(real_now().to_string()))?;

@@ -8,13 +8,12 @@ use std::time::Duration;
 
 use clap::Args;
 use pengine_control::{ClusterStatus, NodeStatus};
-use pengine_controller::verdict::short_list;
+use pengine_controller::verdict::{Hold, short_list};
 use pengine_host::duration::parse_duration;
 
 use super::super::CommandError;
 use super::super::live::steering::{Steering, confirm};
 use super::super::output::print_warning;
-use super::hold::Hold;
 use super::machine::Member;
 use super::patience::{Patience, incomplete, items};
 use super::print_line;
@@ -86,12 +85,24 @@ impl<'a> Machines<'a> {
             QUORUM_DEVICE_UNIT => setup.has_quorum_device() && setup.is_installed(unit),
             _ => true,
         });
-        let command = format!("systemctl {verb} {unit}");
         std::thread::scope(|scope| {
-            let calls: Vec<_> = concerned.map(|(member, _)| scope.spawn(|| member.machine.text(&command))).collect();
-            calls.into_iter().try_for_each(|call| call.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)).map(drop))
+            let calls: Vec<_> = concerned.map(|(member, _)| scope.spawn(|| systemctl_on(*member, verb, unit))).collect();
+            calls.into_iter().try_for_each(|call| call.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
         })
     }
+}
+
+/// systemd only says that a unit has failed, so the error also has the last line that the unit's program has logged.
+fn systemctl_on(member: Member<'_>, verb: &str, unit: &str) -> Result<(), CommandError> {
+    let Err(error) = member.machine.text(&format!("systemctl {verb} {unit}")) else { return Ok(()) };
+    let mut message = format!("on {}, {}", member.name, error.message);
+    // The first error matters more than one in reading the journal.
+    if let Ok(line) = member.machine.text(&format!("journalctl --quiet --identifier {unit} --since -1min --lines 1 --output cat"))
+        && !line.trim().is_empty()
+    {
+        message = format!("{message}\nIts last message was: {}", line.trim());
+    }
+    Err(CommandError::new(error.status, message))
 }
 
 impl StopArgs {

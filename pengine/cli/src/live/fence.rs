@@ -145,7 +145,9 @@ fn fencing_failure(daemon: &Daemon, node: &str, reason: String) -> CommandError 
         format!("if you have made sure that its power is off, confirm it with 'pengine node confirm-off {node}'")
     };
     let verdict = daemon.connect_with_timeout().and_then(|mut client| verdict_over(&mut client));
-    let is_in_maintenance = |verdict: &Verdict| verdict.issues().iter().any(|issue| issue.what == IssueKind::ClusterMaintenance);
+    let is_in_maintenance = |verdict: &Verdict| {
+        verdict.issues().iter().any(|issue| matches!(issue.what, IssueKind::ClusterMaintenance | IssueKind::ClusterStopped))
+    };
     let next = match verdict {
         Ok(verdict) if is_in_maintenance(&verdict) => {
             "The cluster doesn't retry fencing in maintenance mode, so run the command again to retry"

@@ -96,7 +96,9 @@ impl ProblemKind {
             Kind::Failed { .. } | Kind::Faulty { .. } | Kind::RepeatedActions { .. } => Self::Failed,
             Kind::Unusable { .. } => Self::Unavailable,
             Kind::NoFailover { .. } | Kind::BannedByFailCount { .. } | Kind::PassedOver { .. } => Self::Banned,
-            Kind::ClusterMaintenance | Kind::NodeMaintenance { .. } | Kind::Unmanaged { .. } => Self::Unmanaged,
+            Kind::ClusterMaintenance | Kind::ClusterStopped | Kind::NodeMaintenance { .. } | Kind::Unmanaged { .. } => {
+                Self::Unmanaged
+            }
             Kind::MissingTicket { .. } => Self::MissingTicket,
             Kind::Probing => Self::Probing,
             _ => Self::Other,

@@ -214,6 +214,8 @@ pub enum IssueKind {
         origin: String,
     },
     ClusterMaintenance,
+    /// `pengine cluster stop` has stopped the resources, and keeps them stopped by a maintenance.
+    ClusterStopped,
     NodeMaintenance {
         node: String,
     },
@@ -426,6 +428,7 @@ impl Issue {
             | Kind::AllStopped
             | Kind::DamagedConfiguration
             | Kind::ClusterMaintenance
+            | Kind::ClusterStopped
             | Kind::FencingDisabled => "",
         }
     }

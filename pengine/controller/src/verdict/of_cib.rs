@@ -8,10 +8,10 @@ use pengine::config::CALLER_DEVICE;
 use pengine::explain::{Chain, Fact, Subject, chains};
 use pengine::fencing::FenceSetup;
 use pengine::report::document::{ClusterStatus, NodeStatus, NodeType, PrimitiveStatus, ResourceStatus};
-use pengine::wanted::{Assessment, Circumstances, Hindrance, Redundancy, ReplicaTrouble, Shortfall, Wanted};
+use pengine::wanted::{Assessment, Circumstances, Hindrance, Redundancy, ReplicaTrouble, Restraint, Shortfall, Wanted};
 use pengine::{Cib, Settings, Snapshot, Utilization, base_name};
 
-use super::{Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, hazards, levels, outage, replicas};
+use super::{Hold, Issue, IssueKind, Remedy, Verdict, absent_remotes, bans, failures, hazards, levels, outage, replicas};
 
 /// For how many issues causes are searched. Each search may visit the whole cluster.
 const MOST_EXPLANATIONS: usize = 20;
@@ -64,6 +64,10 @@ impl Verdict {
         } = Assessment::of_snapshot(snapshot, circumstances);
 
         absent_remotes::name_maintenance(status, &mut shortfalls);
+        let is_stopped = is_kept_stopped(cib, status);
+        if is_stopped {
+            shortfalls.retain(|shortfall| !matches!(shortfall.hindrance, Hindrance::Held(_, Restraint::ClusterMaintenance)));
+        }
         let mut issues = failures::issues(cib, status);
         issues.extend(duplicates.into_iter().map(|duplicate| {
             let remedy = Remedy::Explain { resource: duplicate.resource.clone() };
@@ -105,7 +109,11 @@ impl Verdict {
         issues.extend(bans::leftovers(cib, settings));
         issues.extend(redundancy.iter().flat_map(|redundancy| replicas::issues(redundancy, status)));
         issues.extend(replicas::may_need_repair(cib, settings, &issues));
-        issues.extend(unmanaged(status));
+        if is_stopped {
+            issues.push(Issue::note(IssueKind::ClusterStopped, Remedy::StartCluster));
+        } else {
+            issues.extend(unmanaged(status));
+        }
         issues.extend(super::doubts::problems(cib));
         issues.extend(super::set_aside::notes(cib));
         issues.extend(super::pauses::notes(cib, stops_all));
@@ -128,6 +136,12 @@ impl Verdict {
         verdict.extend(issues);
         (verdict, Reading { redundancy, ..reading })
     }
+}
+
+/// Whether the maintenance is that of `pengine cluster stop`, so that nothing is meant to run.
+fn is_kept_stopped(cib: &Cib, status: &ClusterStatus) -> bool {
+    let has_active = || status.primitives().iter().any(|primitive| !primitive.nodes.is_empty());
+    status.maintenance_mode && Hold::Maintenance.is_left_by_stop(cib.root(), has_active())
 }
 
 /// Adds the causes that `explain` names. That takes one plan. Returns the subjects whose cause is no failure.

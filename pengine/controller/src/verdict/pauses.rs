@@ -48,6 +48,19 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_cluster_that_was_stopped_by_its_command_has_no_problem() {
+        let (mut cib, _) = parse("node a\nprimitive web ocf:heartbeat:Dummy\nproperty fencing-enabled=false\n").unwrap();
+        super::super::Hold::Maintenance.set(&mut cib);
+        let state = "<node_state id='a' uname='a' in_ccm='true' crmd='online' join='member' expected='member'/>";
+        let xml =
+            cib.to_xml().replace("<status/>", &format!("<status>{state}</status>")).replacen("<cib ", "<cib have-quorum='1' ", 1);
+        assert!(xml.contains("node_state"), "{xml}");
+        let verdict = Verdict::of(&Cib::parse(xml).unwrap(), &Settings::default(), Circumstances::default());
+        let issues = Vec::from_iter(verdict.issues().iter().map(|issue| (&issue.what, issue.remedy.clone())));
+        assert_eq!(issues, [(&IssueKind::ClusterStopped, Some(Remedy::StartCluster))]);
+    }
+
+    #[test]
     fn a_stop_of_all_resources_and_a_roll_are_noted() {
         let (cib, _) = parse("node a\nnode b attributes pengine-roll=a\nproperty stop-all-resources=true\n").unwrap();
         let verdict = Verdict::of(&Cib::parse(cib.to_xml()).unwrap(), &Settings::default(), Circumstances::default());

@@ -62,6 +62,7 @@ pub enum Remedy {
         node: String,
     },
     ShowTickets,
+    StartCluster,
     Rebalance,
     Uncordon {
         node: String,

@@ -93,6 +93,9 @@ impl Verdict {
         if subjects(|what| *what == IssueKind::ClusterMaintenance).is_some() {
             return Some("The cluster is in maintenance, so it would not recover from a failure.".to_owned());
         }
+        if subjects(|what| *what == IssueKind::ClusterStopped).is_some() {
+            return Some("All resources are kept stopped until 'pengine cluster start'.".to_owned());
+        }
         if subjects(|what| *what == IssueKind::AllStopped).is_some() {
             return Some("All resources are kept stopped (stop-all-resources).".to_owned());
         }
@@ -285,6 +288,7 @@ impl fmt::Display for IssueKind {
             Self::ClusterMaintenance => {
                 "the cluster is in maintenance, so it doesn't start, stop or recover any resource".to_owned()
             }
+            Self::ClusterStopped => "'pengine cluster stop' has stopped the resources, and keeps them stopped".to_owned(),
             Self::NodeMaintenance { node } => format!("{node} is in maintenance, so the cluster doesn't manage its resources"),
             Self::BundleNodeMaintenance { node, bundle } => format!(
                 "the bundle node {node} is in maintenance, but that doesn't keep the cluster from stopping its container, or from starting the container and its resource. \
@@ -451,6 +455,7 @@ impl fmt::Display for Remedy {
             Self::StartOrGiveUp(awaited) => awaited.advice(),
             Self::Uncordon { node } => pengine_command(&["node", "uncordon", node]),
             Self::Rebalance => pengine_command(&["resource", "rebalance"]),
+            Self::StartCluster => pengine_command(&["cluster", "start"]),
             Self::ShowTickets => pengine_command(&["ticket", "list"]),
             Self::RestoreQuorum => "start the other nodes, or fix the network between them".to_owned(),
             Self::StartOrUnlist { node } => format!("start pengined on {node}, or remove the node from corosync's node list"),

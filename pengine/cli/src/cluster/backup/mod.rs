@@ -8,12 +8,12 @@ use std::path::PathBuf;
 use clap::Args;
 use pengine::AgentRecords;
 use pengine::cib::EditableCib;
+use pengine_controller::verdict::Hold;
 use pengine_host::files::{Durability, NewFile};
 
 use self::archive::{Archive, SETTINGS};
 use super::files::Files;
 use super::handover::Manager;
-use super::hold::Hold;
 use super::machine::Member;
 use super::patience::{incomplete, items};
 use super::print_line;

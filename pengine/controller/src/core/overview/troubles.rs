@@ -54,6 +54,10 @@ fn course(issue: &Issue) -> Option<Course> {
 
 /// The troubles of a cluster with these nodes. Lost nodes come first, because they explain much else.
 pub(super) fn troubles(verdict: &Verdict, nodes: &[NodeStatus]) -> Vec<Trouble> {
+    // The machines of a stopped cluster boot one after the other, and nobody expects a service meanwhile.
+    if verdict.notes().any(|note| note.what == IssueKind::ClusterStopped) {
+        return Vec::new();
+    }
     let of_node = |node: &NodeStatus| {
         // Without fencing a lost node is no issue. A node that has shut down is not expected back.
         if node.kind == NodeType::Member && node.expected_up && !node.unclean {

@@ -7,7 +7,7 @@ const OPTION_SETS: &str = "cluster_property_set";
 
 /// An option that keeps resources from starting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Hold {
+pub enum Hold {
     /// It stops them, too. But a cluster that starts with it fences its remote nodes, because it may not connect to them.
     StopAll,
     /// A cluster that starts with it fences no node that it has not seen yet.
@@ -15,22 +15,28 @@ pub(super) enum Hold {
 }
 
 impl Hold {
-    pub(super) const ALL: [Self; 2] = [Self::StopAll, Self::Maintenance];
+    /// Both of them.
+    pub const ALL: [Self; 2] = [Self::StopAll, Self::Maintenance];
 
-    pub(super) fn option(self) -> &'static str {
+    /// The name of the cluster option.
+    #[must_use]
+    pub fn option(self) -> &'static str {
         match self {
             Self::StopAll => "stop-all-resources",
             Self::Maintenance => "maintenance-mode",
         }
     }
 
-    pub(super) fn is_on(self, root: ElementRef<'_>) -> bool {
+    /// Whether the option is true, whoever has set it.
+    #[must_use]
+    pub fn is_on(self, root: ElementRef<'_>) -> bool {
         self.pair(root).and_then(|pair| pair.attr("value")).is_some_and(is_true)
     }
 
     /// Whether `cluster start` may lift it. The id stays if somebody switches the option off and on again by hand, but a stop never leaves
     /// a maintenance over active resources.
-    pub(super) fn is_left_by_stop(self, root: ElementRef<'_>, has_active_resources: bool) -> bool {
+    #[must_use]
+    pub fn is_left_by_stop(self, root: ElementRef<'_>, has_active_resources: bool) -> bool {
         self.is_own(root) && !(self == Self::Maintenance && has_active_resources)
     }
 
@@ -38,7 +44,8 @@ impl Hold {
         self.pair(root).is_some_and(|pair| pair.id() == Some(&self.own_id()))
     }
 
-    pub(super) fn set(self, cib: &mut EditableCib) {
+    /// Sets the option, unless an administrator has done that.
+    pub fn set(self, cib: &mut EditableCib) {
         if self.is_on(cib.root()) {
             return;
         }
@@ -49,7 +56,8 @@ impl Hold {
         }
     }
 
-    pub(super) fn release(self, cib: &mut EditableCib) {
+    /// Removes the option if [`Self::set`] has set it.
+    pub fn release(self, cib: &mut EditableCib) {
         if let Some(pair) = self.pair(cib.root()).filter(|_| self.is_own(cib.root())).map(ElementRef::element_id) {
             cib.tree_mut().remove(pair);
         }
