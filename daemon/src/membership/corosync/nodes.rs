@@ -75,16 +75,23 @@ pub(super) fn names_by_id(nodes: &[ListedNode]) -> BTreeMap<String, Option<Strin
     nodes.iter().map(entry).collect::<Option<_>>().unwrap_or_default()
 }
 
-/// The addresses of all links, each with the name of its node.
-pub(super) fn names_by_address(nodes: &[ListedNode]) -> BTreeMap<String, String> {
+/// The addresses of all links, each with the name of its node. Those for which the list has a host name are known once their node has
+/// been a member.
+pub(super) fn names_by_address(map: &cmap::Handle, nodes: &[ListedNode]) -> Result<BTreeMap<String, String>, CsError> {
     let mut found = BTreeMap::new();
     for node in nodes {
-        for address in &node.addresses {
+        let of_member = match node.id {
+            Some(id) => map::text(map, &format!("runtime.members.{id}.ip"))?.unwrap_or_default(),
+            None => String::new(),
+        };
+        // That text looks like `r(0) ip(192.0.2.1) r(1) ip(198.51.100.1)`.
+        let resolved = of_member.split(['(', ')']).filter_map(|word| word.parse::<IpAddr>().ok());
+        for address in resolved.chain(node.addresses.iter().copied()) {
             let name = node.name.clone().or_else(|| node.host.clone()).unwrap_or_else(|| address.to_string());
             found.insert(address.to_string(), name);
         }
     }
-    found
+    Ok(found)
 }
 
 #[cfg(test)]

@@ -53,7 +53,7 @@ impl StateReader {
             has_exclusive_quorum: votes::is_exclusive(&info, &votes),
             counting: Some(counting(&self.map, &info, listed, &votes, has_device.then_some(sync_ms))?),
             cluster_name: map::text(&self.map, "totem.cluster_name")?,
-            addresses: nodes::names_by_address(listed),
+            addresses: nodes::names_by_address(&self.map, listed)?,
             ..defaults
         };
         Ok((node_list, state))

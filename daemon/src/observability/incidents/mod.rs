@@ -33,6 +33,8 @@ use crate::inspection::Inspections;
 const COPIES: usize = 3;
 /// The shortest and the longest pause between two looks at the cluster.
 const PAUSES: (Duration, Duration) = (Duration::from_millis(500), Duration::from_secs(5));
+/// How long before an incident is noticed a fencing may have begun, in seconds.
+const LONGEST_FENCING_S: i64 = 600;
 /// The first and the longest wait before a failed agent is called again.
 const RETRIES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(60));
 
@@ -144,7 +146,8 @@ impl IncidentReporter {
         // The failure may have come directly after the look before the one that has found it.
         let since = notice.began.saturating_sub_unsigned(PAUSES.1.as_secs() + 1);
         // The notice of the end is sent with a delay, in which another incident or a planned move may have begun.
-        let span = since..=notice.ended.unwrap_or(i64::MAX);
+        // A fencing counts from its beginning, which has an entry of its own.
+        let span = since.saturating_sub(LONGEST_FENCING_S)..=notice.ended.unwrap_or(i64::MAX);
         let mut past = self.records.actions(span).await.outcome(since, &notice.down, survey.groups.clone());
         past.effects.retain(|effect| effect.downtime_s.is_some());
         if notice.ended.is_some() {

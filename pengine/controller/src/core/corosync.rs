@@ -29,7 +29,7 @@ pub struct CorosyncState {
     /// How it counts votes on this node.
     #[serde(default)]
     pub counting: Option<Counting>,
-    /// The IP addresses of all links in its list, each with the name of its node.
+    /// The IP addresses of all its links, each with the name of its node.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub addresses: BTreeMap<String, String>,
 }

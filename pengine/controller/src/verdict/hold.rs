@@ -1,5 +1,6 @@
 //! The options by which `pengine cluster stop` keeps resources stopped. Their ids tell them from an administrator's, which stay.
 
+use pengine::Cib;
 use pengine::cib::edit::{Sets, pairs_named};
 use pengine::cib::{EditableCib, ElementRef, is_true};
 
@@ -33,8 +34,7 @@ impl Hold {
         self.pair(root).and_then(|pair| pair.attr("value")).is_some_and(is_true)
     }
 
-    /// Whether `cluster start` may lift it. The id stays if somebody switches the option off and on again by hand, but a stop never leaves
-    /// a maintenance over active resources.
+    /// Whether `cluster start` may lift it. A stop never leaves a maintenance over active resources.
     #[must_use]
     pub fn is_left_by_stop(self, root: ElementRef<'_>, has_active_resources: bool) -> bool {
         self.is_own(root) && !(self == Self::Maintenance && has_active_resources)
@@ -59,6 +59,14 @@ impl Hold {
     /// Removes the option if [`Self::set`] has set it.
     pub fn release(self, cib: &mut EditableCib) {
         if let Some(pair) = self.pair(cib.root()).filter(|_| self.is_own(cib.root())).map(ElementRef::element_id) {
+            cib.tree_mut().remove(pair);
+        }
+    }
+
+    /// Removes the option once somebody has switched it off by hand. Otherwise a later maintenance would pass for that of a stop.
+    pub(crate) fn forget_if_off(self, cib: &mut Cib) {
+        let root = cib.root();
+        if let Some(pair) = self.pair(root).filter(|_| self.is_own(root) && !self.is_on(root)).map(ElementRef::element_id) {
             cib.tree_mut().remove(pair);
         }
     }

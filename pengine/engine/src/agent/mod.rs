@@ -37,7 +37,7 @@ pub use metadata::{ActionRole, AgentAction, AgentMetadata, AgentParameter, Value
 pub use model::{Activity, AgentModel, DataLock, Instance, NOT_RUNNING, Reply};
 pub use name::{AgentClass, AgentName, AgentNameError};
 pub(crate) use needs::{Need, has_need, known_as};
-pub use needs::{floating_address, needs_all_nodes_at_start};
+pub use needs::{floating_addresses, needs_all_nodes_at_start};
 pub use parse::MetadataError;
 pub use paths::{PathKind, mount_point_of_unit};
 pub(crate) use paths::{needed_path, provided_path, usual_configurations, usual_programs};

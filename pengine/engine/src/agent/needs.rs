@@ -161,12 +161,21 @@ pub(crate) fn has_need(agent: &str, need: Need) -> bool {
     AGENTS.iter().any(|(name, needs)| *name == agent && needs.contains(&need))
 }
 
-/// The address that a primitive adds to its node when it starts, and removes when it stops.
+/// The address that a primitive adds to its node when it starts, and removes when it stops. With rules, it may have several.
 #[must_use]
-pub fn floating_address(resource: ConfiguredResource<'_>) -> Option<IpAddr> {
-    resource.agent().filter(|agent| has_need(agent, Need::Address))?;
-    let address = resource.parameter("ip").or_else(|| resource.parameter("ipv6addr"))?;
-    address.split('/').next()?.trim().parse().ok()
+pub fn floating_addresses(resource: ConfiguredResource<'_>) -> Vec<IpAddr> {
+    let mut found = Vec::new();
+    if !resource.agent().is_some_and(|agent| has_need(agent, Need::Address)) {
+        return found;
+    }
+    for pair in resource.pairs("instance_attributes").filter(|pair| matches!(pair.attr("name"), Some("ip" | "ipv6addr"))) {
+        found.extend(pair.attr("value").and_then(|value| value.split('/').next()?.trim().parse::<IpAddr>().ok()));
+        // A value without a rule always applies, so it overrides all later ones, such as that of a template.
+        if pair.parent().is_some_and(|set| set.child("rule").is_none()) {
+            break;
+        }
+    }
+    found
 }
 
 /// Whether the agent with this type can promote outdated data if a cold start doesn't wait for all nodes.

@@ -1,19 +1,23 @@
 //! Reads the part of the action log that the record hasn't closed yet.
 
 use std::collections::BTreeMap;
-use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::{fs, io};
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use pengine::history::{ActionLog, LogEntry, LogEvent, PAUSE_S, Passage};
-use pengine_host::files;
+use pengine_host::files::{self, NewFile};
 use pengine_host::pacemaker::ACTION_LOG_PREFIX;
+use tracing::warn;
 
 use super::review::has_passage;
 use crate::disk::{action_logs_since, is_action_log_full};
 use crate::membership::InputSource;
+
+/// The logs of other nodes, by their names.
+type Logs = BTreeMap<String, Vec<LogEntry>>;
 
 #[derive(Debug)]
 pub(super) struct LogReader {
@@ -23,13 +27,13 @@ pub(super) struct LogReader {
     other_nodes: Option<Arc<dyn InputSource>>,
     /// The time of this node's last return, and the members, when the other nodes were asked.
     asked_for: Option<(i64, Vec<String>)>,
-    /// Their logs, by node. A log stays when its node leaves, because it may be the only one that has seen a failover.
-    of_others: BTreeMap<String, Vec<LogEntry>>,
+    /// A log stays when its node leaves, because it may be the only one that has seen a failover. None until the file is read.
+    of_others: Option<Logs>,
 }
 
 impl LogReader {
     pub(super) fn new(node: String, inputs: PathBuf, other_nodes: Option<Arc<dyn InputSource>>) -> Self {
-        Self { node, inputs, other_nodes, asked_for: None, of_others: BTreeMap::new() }
+        Self { node, inputs, other_nodes, asked_for: None, of_others: None }
     }
 
     /// The actions, fencings and changes of the membership that have ended since some time, or else all.
@@ -42,16 +46,46 @@ impl LogReader {
         // A node that was away has missed something, such as the stops on the last node that shut down.
         let last_return = own.iter().filter(|entry| entry.node == self.node && has_passage(entry, Passage::Joined));
         let wanted = last_return.map(|entry| entry.time).max().map(|time| (time, members.to_vec()));
+        let mut of_others = match self.of_others.take() {
+            Some(known) => known,
+            None => self.load()?,
+        };
         // With a full disk, this node has the latest entries only in the memory of its writer.
-        if wanted.is_some() && wanted != self.asked_for || is_action_log_full(&self.inputs) {
+        let is_full = is_action_log_full(&self.inputs);
+        if wanted.is_some() && wanted != self.asked_for || is_full {
             let answers = self.ask_others(since, now)?;
-            self.of_others.extend(answers);
-            self.asked_for = wanted;
+            // If nobody has answered, the next look asks again.
+            if !answers.is_empty() || members.len() < 2 {
+                self.asked_for = wanted;
+            }
+            let known = of_others.clone();
+            of_others.extend(answers.into_iter().filter(|(_, log)| !log.is_empty()));
+            // With more nodes, the next daemon can ask again.
+            if of_others != known && members.len() == 2 && !is_full {
+                NewFile::create_private(&self.file())?.write(&serde_json::to_string(&of_others)?)?;
+            }
         }
-        for log in self.of_others.values_mut() {
+        for log in of_others.values_mut() {
             log.retain(|entry| since.is_none_or(|since| entry.end() >= since));
         }
-        Ok(ActionLog::of([own].into_iter().chain(self.of_others.values().cloned())))
+        let log = ActionLog::of([own].into_iter().chain(of_others.values().cloned()));
+        self.of_others = Some(of_others);
+        Ok(log)
+    }
+
+    fn file(&self) -> PathBuf {
+        self.inputs.with_file_name("actions-of-peer.json")
+    }
+
+    /// What an earlier daemon has fetched. The record must go on without a file that a power loss has damaged.
+    fn load(&self) -> io::Result<Logs> {
+        match fs::read(self.file()) {
+            Ok(bytes) => Ok(serde_json::from_slice(&bytes)
+                .inspect_err(|error| warn!("{} is damaged, and is ignored: {error}", self.file().display()))
+                .unwrap_or_default()),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Logs::new()),
+            Err(error) => Err(error),
+        }
     }
 
     fn ask_others(&self, since: Option<i64>, now: i64) -> io::Result<Vec<(String, Vec<LogEntry>)>> {

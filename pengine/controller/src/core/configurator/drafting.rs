@@ -15,6 +15,7 @@ use crate::core::option::align_renamed_options;
 use crate::core::storable::{check_configuration, check_size, keep_masked_secrets};
 use crate::core::{Checks, change, obstacles};
 use crate::rejection::Rejection;
+use crate::verdict::Hold;
 
 /// The whole document with a change in it.
 pub(in crate::core) fn draft(context: &Context, change: &ConfigurationChange) -> Result<Draft, Rejection> {
@@ -139,6 +140,7 @@ fn make_in(
     check_watchdogs(context, cib)?;
     obstacles::check_new(context, before, cib)?;
     forget_damage(cib);
+    Hold::Maintenance.forget_if_off(cib);
     write_own_options(context, cib);
     if matches!(change, ConfigurationChange::ReconcileNodes) {
         write_start_states(context, cib);

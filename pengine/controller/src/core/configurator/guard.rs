@@ -1,6 +1,6 @@
 //! Refuses a change that gives the configuration a new error. Errors that it had before block nothing.
 
-use pengine::agent::floating_address;
+use pengine::agent::floating_addresses;
 use pengine::check::{
     Code, Finding, changed_parts, check_change, name_problem, new_findings, node_attribute_doubt, node_attribute_problem,
     ticket_typo,
@@ -101,9 +101,9 @@ fn pair_names(cib: &Cib) -> impl Iterator<Item = &str> {
 /// cut that node off.
 fn check_new_addresses(context: &Context, after: &Cib) -> Result<(), Rejection> {
     let Some(corosync) = context.members.corosync() else { return Ok(()) };
-    for (resource, address) in floating_addresses(after) {
+    for (resource, address) in addresses_in(after) {
         if let Some(node) = corosync.addresses.get(&address)
-            && !floating_addresses(context.document.cib()).any(|known| known == (resource, address.clone()))
+            && !addresses_in(context.document.cib()).iter().any(|(_, known)| *known == address)
         {
             return Err(Rejection::AddressOfNode { resource: resource.to_owned(), address, node: node.clone() });
         }
@@ -111,10 +111,15 @@ fn check_new_addresses(context: &Context, after: &Cib) -> Result<(), Rejection> 
     Ok(())
 }
 
-/// The primitives that move an address, each with that.
-fn floating_addresses(cib: &Cib) -> impl Iterator<Item = (&str, String)> {
-    let primitives = cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| at.name() == "primitive");
-    primitives.filter_map(|primitive| Some((primitive.id()?, floating_address(ConfiguredResource::of(primitive))?.to_string())))
+/// The floating addresses, each after the id of its primitive.
+fn addresses_in(cib: &Cib) -> Vec<(&str, String)> {
+    let mut found = Vec::new();
+    for primitive in cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| at.name() == "primitive") {
+        for address in floating_addresses(ConfiguredResource::of(primitive)) {
+            found.push((primitive.id().unwrap_or_default(), address.to_string()));
+        }
+    }
+    found
 }
 
 pub(super) fn check_findings(context: &Context, pending: &PendingChange, draft: &Draft) -> Result<(), Rejection> {

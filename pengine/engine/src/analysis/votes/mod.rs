@@ -177,7 +177,11 @@ impl Votes {
         let mut voters = Vec::new();
         for (id, name) in cluster_nodes(cib).filter_map(|node| node.id().zip(node.attr("uname"))) {
             let device = match records.get(name) {
-                Some(own) => own.device.map(|device| device.state).or(counting.device.map(|_| DeviceState::Forgotten)),
+                // A node that expects fewer votes has not forgotten the device: that is being added or removed.
+                Some(own) if own.device.is_none() && own.expected >= counting.expected => {
+                    counting.device.map(|_| DeviceState::Forgotten)
+                }
+                Some(own) => own.device.map(|device| device.state),
                 None => counting.device.map(|device| if records.is_empty() { device.state } else { DeviceState::Unknown }),
             };
             let (votes, breaks_ties) =

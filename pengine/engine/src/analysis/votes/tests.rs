@@ -76,7 +76,7 @@ fn lowered_votes_are_named_while_nodes_are_missing() {
 #[test]
 fn a_node_that_has_forgotten_the_device_is_trouble() {
     let forgotten = "expected=3 needed=2";
-    for nodes in [[forgotten, VOTING], [VOTING, forgotten]] {
+    for nodes in [[forgotten, VOTING], [VOTING, forgotten], [STOPPED, forgotten]] {
         let Some(VoteTrouble::SilentDevice(tally)) = trouble(true, &nodes) else { unreachable!() };
         assert_eq!((tally.without_device.len(), tally.device), (1, Some(DeviceState::Forgotten)));
     }

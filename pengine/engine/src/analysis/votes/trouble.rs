@@ -123,17 +123,21 @@ impl Votes {
     }
 
     fn tally(&self, members: &[&Voter]) -> Tally {
+        let device = members.iter().filter_map(|voter| voter.device).min();
+        // The remedy for a forgotten device also starts it on the other nodes.
+        let is_named =
+            |voter: &&&Voter| voter.lacks_device() && (device != Some(DeviceState::Forgotten) || voter.device == device);
         Tally {
             present: self.sum(members),
             needed: self.counting.needed,
             expected: self.counting.expected,
             absent: self.voters.iter().filter(|voter| !members.contains(voter)).map(|voter| voter.name.clone()).collect(),
-            without_device: members.iter().filter(|voter| voter.lacks_device()).map(|voter| voter.name.clone()).collect(),
+            without_device: members.iter().filter(is_named).map(|voter| voter.name.clone()).collect(),
             tie_breaker: self
                 .tie_breaker()
                 .filter(|_| self.sum(members).saturating_mul(2) == self.counting.expected)
                 .map(str::to_owned),
-            device: members.iter().filter_map(|voter| voter.device).min(),
+            device,
         }
     }
 }

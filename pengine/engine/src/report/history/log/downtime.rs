@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::replay::Replay;
-use super::{ActionLog, Ending, LogEntry, LoggedOperation};
+use super::{ActionLog, Ending, LogEntry, LogEvent, LoggedOperation};
 use crate::analysis::audit::roll::Survey;
 use crate::analysis::audit::{Premises, service_of};
 use crate::analysis::interruption::Measurement;
@@ -81,7 +81,10 @@ impl ActionLog {
     pub(super) fn in_causal_order(&self, since: i64) -> Vec<&LogEntry> {
         let mut beginnings = BTreeMap::new();
         let mut ordered = Vec::new();
-        for (at, entry) in self.entries.iter().enumerate().filter(|(_, entry)| entry.time >= since) {
+        // A node that is fenced on request is off long before anybody misses it.
+        let is_recent =
+            |entry: &LogEntry| entry.time >= since || matches!(entry.event, LogEvent::Fencing(_)) && entry.end() >= since;
+        for (at, entry) in self.entries.iter().enumerate().filter(|(_, entry)| is_recent(entry)) {
             let call = entry.operation().filter(|call| call.interval_ms.is_none());
             let transition = call.and_then(|call| call.transition.as_deref());
             let beginning = transition.map_or(at, |transition| *beginnings.entry(transition).or_insert(at));
@@ -118,7 +121,6 @@ fn effect_of(replay: Replay, service: &str, present: &BTreeSet<String>) -> Optio
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use super::super::LogEvent;
     use super::*;
     use crate::analysis::audit::Audit;
     use crate::crm_language::parse;
