@@ -75,8 +75,8 @@ pub(super) fn names_by_id(nodes: &[ListedNode]) -> BTreeMap<String, Option<Strin
     nodes.iter().map(entry).collect::<Option<_>>().unwrap_or_default()
 }
 
-/// The addresses of all links, each with the name of its node. Those for which the list has a host name are known once their node has
-/// been a member.
+/// The addresses of all links, each with the name of its node. If the list has a host name for a link, its address is known only once
+/// that node has been a member.
 pub(super) fn names_by_address(map: &cmap::Handle, nodes: &[ListedNode]) -> Result<BTreeMap<String, String>, CsError> {
     let mut found = BTreeMap::new();
     for node in nodes {

@@ -33,7 +33,7 @@ use crate::inspection::Inspections;
 const COPIES: usize = 3;
 /// The shortest and the longest pause between two looks at the cluster.
 const PAUSES: (Duration, Duration) = (Duration::from_millis(500), Duration::from_secs(5));
-/// How long before an incident is noticed a fencing may have begun, in seconds.
+/// How far back a notice looks for the beginning of a fencing, in seconds.
 const LONGEST_FENCING_S: i64 = 600;
 /// The first and the longest wait before a failed agent is called again.
 const RETRIES: (Duration, Duration) = (Duration::from_secs(1), Duration::from_secs(60));

@@ -56,8 +56,8 @@ impl Recorder {
         self.store.add(entries.into_iter().map(Line::Entry), now)
     }
 
-    /// Fetches what a node has missed while it was away, although it doesn't coordinate. If one of two nodes is lost, nobody else can
-    /// tell that any more, and the other one would take its own outdated log for an outage. In a larger cluster, it can still ask then.
+    /// Lets one of two nodes fetch the actions that it has missed, before it coordinates. Once its peer is lost, it has nobody to ask,
+    /// and would take the gap in its own log for an outage. In a larger cluster, another node can still answer then.
     fn catch_up(&mut self, now: i64, members: &[String]) -> io::Result<()> {
         let Some(logs) = self.logs.as_mut().filter(|_| members.len() == 2) else { return Ok(()) };
         let until = self.store.read(|contents| contents.checkpoint().map(|checkpoint| checkpoint.until))?;

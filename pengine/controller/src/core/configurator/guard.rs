@@ -97,8 +97,8 @@ fn pair_names(cib: &Cib) -> impl Iterator<Item = &str> {
     elements.filter(|element| element.name() == "nvpair").filter_map(|pair| pair.attr("name"))
 }
 
-/// Fails if a change makes a floating address of one that corosync uses. The agent would take it for its own, and its first stop would
-/// cut that node off.
+/// Fails if a change gives a resource an address that corosync uses for a node. The agent would find the address and report the resource
+/// as running, and its first stop would cut that node off.
 fn check_new_addresses(context: &Context, after: &Cib) -> Result<(), Rejection> {
     let Some(corosync) = context.members.corosync() else { return Ok(()) };
     for (resource, address) in addresses_in(after) {
@@ -111,7 +111,7 @@ fn check_new_addresses(context: &Context, after: &Cib) -> Result<(), Rejection> 
     Ok(())
 }
 
-/// The floating addresses, each after the id of its primitive.
+/// The id of each primitive that has a floating address, with that address.
 fn addresses_in(cib: &Cib) -> Vec<(&str, String)> {
     let mut found = Vec::new();
     for primitive in cib.resources().into_iter().flat_map(ElementRef::descendants).filter(|at| at.name() == "primitive") {

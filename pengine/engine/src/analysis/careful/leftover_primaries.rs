@@ -15,8 +15,8 @@ enum Standing {
     Found,
     /// A probe has found it, and its monitor has succeeded. An unmanaged leftover primary gets a monitor, too.
     Monitored,
-    /// The cluster has promoted it at this time, in seconds since the epoch. A later promotion has replaced an earlier one, even if
-    /// that node returns with its history. The time is 0 for a monitored primary that was marked at a refresh.
+    /// The cluster has promoted it at this time, in seconds since the epoch. The later promotion wins, even if the earlier
+    /// primary returns with its history. The time is 0 for a monitored primary that was marked at a refresh.
     Promoted(i64),
 }
 

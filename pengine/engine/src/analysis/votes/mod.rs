@@ -177,7 +177,7 @@ impl Votes {
         let mut voters = Vec::new();
         for (id, name) in cluster_nodes(cib).filter_map(|node| node.id().zip(node.attr("uname"))) {
             let device = match records.get(name) {
-                // A node that expects fewer votes has not forgotten the device: that is being added or removed.
+                // If this node expects fewer votes than the others, the device is only being added or removed.
                 Some(own) if own.device.is_none() && own.expected >= counting.expected => {
                     counting.device.map(|_| DeviceState::Forgotten)
                 }
