@@ -227,9 +227,9 @@ impl Operation {
         self.meta("CRM_meta_notify_type").zip(self.meta("CRM_meta_notify_operation"))
     }
 
-    /// Whether its instance belongs to a promotable clone.
-    pub(super) fn is_of_promotable_clone(&self) -> bool {
-        self.meta("CRM_meta_promoted_max").is_some()
+    /// How many primaries its clone may have. None unless its instance belongs to a promotable clone.
+    pub(super) fn promoted_max(&self) -> Option<usize> {
+        self.meta("CRM_meta_promoted_max")?.parse().ok()
     }
 
     /// The role that a monitor is configured for.

@@ -26,7 +26,7 @@ pub(super) fn remember(context: &mut Context, primitives: &[String]) {
 pub(super) fn follow_role(context: &mut Context, operation: &Operation, result: &CallResult) {
     let has_other_role = operation.action == "monitor" && matches!(result.exit_status, 0 | 7);
     // The stop of a removed resource no longer says that it was promotable.
-    let may_have_mark = operation.is_of_promotable_clone() || operation.action == "stop";
+    let may_have_mark = operation.promoted_max().is_some() || operation.action == "stop";
     if !may_have_mark || !(operation.changes_role() || has_other_role) {
         return;
     }
@@ -34,5 +34,24 @@ pub(super) fn follow_role(context: &mut Context, operation: &Operation, result: 
     let value = (operation.action == "promote" && operation.is_expected(result)).then(|| context.now.epoch_s.to_string());
     if transient_attribute(context.document.cib(), &operation.node, &name) != value.as_deref() {
         set_transient_attribute(context, &operation.node, &name, value.as_deref());
+    }
+    if let Some(time) = value {
+        renew_marks(context, &name, &time, operation.promoted_max().unwrap_or(1));
+    }
+}
+
+/// Gives the primaries that serve beside a new one the same time, so that only one that was away meanwhile ranks lower. If too many
+/// nodes have a mark, such a primary has just returned, and must keep its old time.
+fn renew_marks(context: &mut Context, name: &str, time: &str, promoted_max: usize) {
+    if promoted_max < 2 {
+        return;
+    }
+    let mark_on = |node: &str| transient_attribute(context.document.cib(), node, name);
+    let marked = Vec::from_iter(context.online_nodes().filter(|node| mark_on(node).is_some()));
+    if marked.len() > promoted_max {
+        return;
+    }
+    for node in Vec::from_iter(marked.into_iter().filter(|node| mark_on(node) != Some(time)).map(str::to_owned)) {
+        set_transient_attribute(context, &node, name, Some(time));
     }
 }

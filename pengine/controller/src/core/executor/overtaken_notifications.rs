@@ -57,7 +57,7 @@ pub(super) fn refresh_if_overtaken(context: &Context, mut operation: Operation) 
     let with_role = |wanted: Role| Vec::from_iter(others.iter().filter(|&&(_, role)| role == wanted).map(|&(place, _)| place));
     let (promoted, others) = (with_role(Role::Promoted), with_role(Role::Started));
     let active = [&promoted[..], &others].concat();
-    let unpromoted = if operation.is_of_promotable_clone() { others } else { Vec::new() };
+    let unpromoted = if operation.promoted_max().is_some() { others } else { Vec::new() };
     let lists: [(&[&str], &[Place<'_>]); 4] = [
         (&["active"], &active),
         (&["promoted", "master"], &promoted),
