@@ -46,10 +46,9 @@ impl LogReader {
         // A node that was away has missed something, such as the stops on the last node that shut down.
         let last_return = own.iter().filter(|entry| entry.node == self.node && has_passage(entry, Passage::Joined));
         let wanted = last_return.map(|entry| entry.time).max().map(|time| (time, members.to_vec()));
-        let mut of_others = match self.of_others.take() {
-            Some(known) => known,
-            None => self.load()?,
-        };
+        if self.of_others.is_none() {
+            self.of_others = Some(self.load()?);
+        }
         // With a full disk, this node has the latest entries only in the memory of its writer.
         let is_full = is_action_log_full(&self.inputs);
         if wanted.is_some() && wanted != self.asked_for || is_full {
@@ -58,19 +57,27 @@ impl LogReader {
             if !answers.is_empty() || members.len() < 2 {
                 self.asked_for = wanted;
             }
-            let known = of_others.clone();
-            of_others.extend(answers.into_iter().filter(|(_, log)| !log.is_empty()));
-            // With more nodes, the next daemon can ask again.
-            if of_others != known && members.len() == 2 && !is_full {
-                NewFile::create_private(&self.file())?.write(&serde_json::to_string(&of_others)?)?;
+            // With more than two nodes, the next daemon can ask again.
+            if self.remember(answers) && members.len() == 2 && !is_full {
+                NewFile::create_private(&self.file())?.write(&serde_json::to_string(&self.of_others)?)?;
             }
         }
-        for log in of_others.values_mut() {
+        let mut logs = vec![own];
+        for log in self.of_others.iter_mut().flat_map(Logs::values_mut) {
             log.retain(|entry| since.is_none_or(|since| entry.end() >= since));
+            logs.push(log.clone());
         }
-        let log = ActionLog::of([own].into_iter().chain(of_others.values().cloned()));
-        self.of_others = Some(of_others);
-        Ok(log)
+        Ok(ActionLog::of(logs))
+    }
+
+    /// Returns whether any of these logs has changed.
+    fn remember(&mut self, answers: Vec<(String, Vec<LogEntry>)>) -> bool {
+        let (known, mut has_changed) = (self.of_others.get_or_insert_default(), false);
+        for (node, log) in answers.into_iter().filter(|(_, log)| !log.is_empty()) {
+            has_changed |= known.get(&node) != Some(&log);
+            known.insert(node, log);
+        }
+        has_changed
     }
 
     fn file(&self) -> PathBuf {
