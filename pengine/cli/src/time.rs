@@ -7,10 +7,10 @@ use pengine::cib::parse_epoch_seconds;
 
 use super::{CommandError, real_now, status};
 
-/// Reads a time: how long ago it is, a time of today, or a date.
+/// Reads a time: how long ago it is, a time of today, or a date. A day alone means its beginning.
 pub(crate) fn parse(text: &str) -> Result<i64, CommandError> {
     parse_at(text, real_now()).ok_or_else(|| {
-        let reason = format_args!("'{text}' is not a time; use '2h', '30 minutes', '08:00' or '2026-12-24 08:00'");
+        let reason = format_args!("'{text}' is not a time; use '2h', '30 minutes', '08:00', 'yesterday' or '2026-12-24 08:00'");
         CommandError::new(status::USAGE, reason)
     })
 }
@@ -33,8 +33,13 @@ fn parse_at(text: &str, now: i64) -> Option<i64> {
             .and_then(in_zone)
     };
     let today = || Some(here(now)?.date().to_datetime(text.parse::<Time>().ok()?)).and_then(in_zone);
+    let named_day = || match text {
+        "today" => in_zone(here(now)?.start_of_day()),
+        "yesterday" => in_zone(here(now)?.yesterday().ok()?.start_of_day()),
+        _ => None,
+    };
     // Each of these also accepts the form before it, and drops a part of it. So the most exact one comes first.
-    ago().or_else(with_offset).or_else(date).or_else(today).or_else(|| parse_epoch_seconds(text, now))
+    named_day().or_else(ago).or_else(with_offset).or_else(date).or_else(today).or_else(|| parse_epoch_seconds(text, now))
 }
 
 /// Shows a time, as Pacemaker's tools do.
@@ -63,5 +68,7 @@ mod tests {
         assert_eq!(parse_at("2020-1-2 8:0:0", NOW), parse_at("2020-01-02 08:00", NOW));
         assert_eq!(parse_at("08:00:20", NOW), parse_at("08:00", NOW).map(|time| time + 20));
         assert_eq!(parse_at("08:00", NOW).map(text), Some(format!("{} 08:00:00", &text(NOW)[..10])));
+        assert_eq!(parse_at("today", NOW), parse_at("00:00", NOW));
+        assert_eq!(parse_at("yesterday", NOW), parse_at("00:00", NOW - 86_400));
     }
 }

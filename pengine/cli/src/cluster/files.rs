@@ -82,6 +82,7 @@ pub(super) fn install(files: &Files, folders: &[Folder<'_>], is_dry_run: bool) -
     }
     let key = files.key_name();
     for folder in folders {
+        let keeps_key = !is_dry_run && folder.address.is_none() && folder.read_if_present(&key)?.unwrap_or_default() == files.key;
         if !is_dry_run {
             folder.activate(files).map_err(|error| {
                 let next = "The nodes may now have different files. Fix this, and run 'pengine cluster propagate'";
@@ -94,6 +95,7 @@ pub(super) fn install(files: &Files, folders: &[Folder<'_>], is_dry_run: bool) -
                 format!("Would write {key_path}, and keep {path} as it is")
             }
             (None, true) => format!("Would write {key_path}, and {path}:\n{}", files.configuration.trim_end()),
+            (None, false) if keeps_key => format!("Wrote {path}"),
             (None, false) => format!("Wrote {path} and {key_path}"),
             (Some(address), true) => format!("Would copy corosync.conf and {key} to {address}"),
             (Some(address), false) => format!("Copied corosync.conf and {key} to {address}"),

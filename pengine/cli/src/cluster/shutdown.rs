@@ -18,7 +18,7 @@ use super::machine::Member;
 use super::patience::{Patience, incomplete, items};
 use super::print_line;
 use super::setup::Setup;
-use super::units::QUORUM_DEVICE_UNIT;
+use super::units::{QUORUM_DEVICE_UNIT, systemctl_on};
 
 #[derive(Debug, Args)]
 pub(super) struct StopArgs {
@@ -90,19 +90,6 @@ impl<'a> Machines<'a> {
             calls.into_iter().try_for_each(|call| call.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
         })
     }
-}
-
-/// systemd only says that a unit has failed, so the error also has the last line that the unit's program has logged.
-fn systemctl_on(member: Member<'_>, verb: &str, unit: &str) -> Result<(), CommandError> {
-    let Err(error) = member.machine.text(&format!("systemctl {verb} {unit}")) else { return Ok(()) };
-    let mut message = format!("on {}, {}", member.name, error.message);
-    // The first error matters more than one in reading the journal.
-    if let Ok(line) = member.machine.text(&format!("journalctl --quiet --identifier {unit} --since -1min --lines 1 --output cat"))
-        && !line.trim().is_empty()
-    {
-        message = format!("{message}\nIts last message was: {}", line.trim());
-    }
-    Err(CommandError::new(error.status, message))
 }
 
 impl StopArgs {

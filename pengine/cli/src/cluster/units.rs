@@ -18,6 +18,19 @@ pub(super) const SBD_UNIT: &str = "sbd";
 pub(super) const START_AT_BOOT: &str =
     "systemctl enable corosync pengined && systemctl add-wants pengined.service corosync.service && sync";
 
+/// systemd only says that a unit has failed, so the error also has the last line that the unit's program has logged.
+pub(super) fn systemctl_on(member: Member<'_>, verb: &str, unit: &str) -> Result<(), CommandError> {
+    let Err(error) = member.machine.text(&format!("systemctl {verb} {unit}")) else { return Ok(()) };
+    let mut message = format!("on {}, {}", member.name, error.message);
+    // The first error matters more than one in reading the journal.
+    if let Ok(line) = member.machine.text(&format!("journalctl --quiet --identifier {unit} --since -1min --lines 1 --output cat"))
+        && !line.trim().is_empty()
+    {
+        message = format!("{message}\nIts last message was: {}", line.trim());
+    }
+    Err(CommandError::new(error.status, message))
+}
+
 /// Enables the units that a restored configuration relies on.
 pub(super) fn enable_after_restore(member: Member<'_>, cib: &Cib) -> Result<(), CommandError> {
     let setup = Setup::of(member.machine)?;

@@ -288,7 +288,7 @@ impl fmt::Display for IssueKind {
             Self::ClusterMaintenance => {
                 "the cluster is in maintenance, so it doesn't start, stop or recover any resource".to_owned()
             }
-            Self::ClusterStopped => "'pengine cluster stop' has stopped the resources, and keeps them stopped".to_owned(),
+            Self::ClusterStopped => "the resources are kept stopped, as after 'pengine cluster stop' or a restore".to_owned(),
             Self::NodeMaintenance { node } => format!("{node} is in maintenance, so the cluster doesn't manage its resources"),
             Self::BundleNodeMaintenance { node, bundle } => format!(
                 "the bundle node {node} is in maintenance, but that doesn't keep the cluster from stopping its container, or from starting the container and its resource. \

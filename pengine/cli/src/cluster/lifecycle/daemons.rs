@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use super::super::patience::{Patience, Progress};
 use super::super::setup::Setup;
 use super::super::steps::act;
-use super::super::units::{QUORUM_DEVICE_UNIT, START_AT_BOOT};
+use super::super::units::{QUORUM_DEVICE_UNIT, START_AT_BOOT, systemctl_on};
 use super::host::{HERE, Host, names};
 use crate::CommandError;
 use crate::live::steering::Steering;
@@ -49,7 +49,7 @@ impl Daemons<'_> {
                 // Debian starts corosync with a sample file. One that has peers stays, because they would fence a node that leaves.
                 let has_peers = setup.text("members").split_whitespace().count() > 1;
                 let verb = if has_peers || !setup.is_stopped("pengined") { "start" } else { "restart" };
-                host.machine().text(&format!("systemctl {verb} corosync"))?;
+                systemctl_on(host.member(), verb, "corosync")?;
             }
             PATIENCE.wait(|| self.membership())
         })
@@ -74,7 +74,7 @@ impl Daemons<'_> {
             self.start_device()?;
         }
         act(self.is_dry_run, format_args!("start pengined on {}", names(self.hosts)), || {
-            self.on_each("systemctl start pengined")?;
+            self.hosts.iter().try_for_each(|host| systemctl_on(host.member(), "start", "pengined"))?;
             PATIENCE.wait(|| self.presence(steering))?;
             self.warn_of_links()
         })
