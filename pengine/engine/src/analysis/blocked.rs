@@ -140,6 +140,16 @@ impl Schedule<'_> {
         found
     }
 
+    /// Whether a primitive has to stop for good on members that are to be fenced. No agent is called there, so it runs until the fencing
+    /// succeeds, even if it needs no fencing and its stop is not ordered after one.
+    pub(crate) fn runs_until_fencing(&self, leaf: ResourceId) -> bool {
+        let (run, nodes) = (&self.run, &self.run[leaf].active_on);
+        run[leaf].managed
+            && run[leaf].assigned.is_none()
+            && !nodes.is_empty()
+            && nodes.iter().all(|&node| run[node].unclean && run[node].online)
+    }
+
     /// Whether an action takes down a resource that is active only on nodes which are to be fenced. Nothing can be in the way of that: the
     /// next plan goes on from the fencing.
     pub(crate) fn is_left_to_fencing(&self, action: ActionId) -> bool {

@@ -112,7 +112,8 @@ impl<'s, 'c> Progress<'s, 'c> {
             tied.extend(successor(run, id).into_iter().flat_map(|successor| run.cluster.leaves(successor)));
             let of_group = starts_of_group(run, id).filter(|_| self.circumstances.is_careful);
             let mut actions = tied.iter().flat_map(|&instance| &run[instance].actions).copied().chain(of_group);
-            let waits = is_idle || actions.any(|action| self.after_fencing.contains_key(&action));
+            let waits =
+                is_idle || self.plan.runs_until_fencing(id) || actions.any(|action| self.after_fencing.contains_key(&action));
             return self.fencing().filter(|_| fencing_fails && waits).or(is_idle.then_some(Hindrance::Postponed));
         }
         if self.lacks_quorum(id) && matches!(task, Task::Start | Task::Promote) {

@@ -87,7 +87,8 @@ impl ExplainContext<'_, '_> {
         let before_groups =
             self.earlier_actions(&Vec::from_iter(of_groups.filter(|&start| self.schedule.is_in_transition(start))));
         let fences = |node: &NodeId| {
-            let is_there = leaves.iter().any(|&leaf| run[leaf].active_on.contains(node) && run[leaf].needs_fencing());
+            let mut there = leaves.iter().filter(|&&leaf| run[leaf].active_on.contains(node));
+            let is_there = there.any(|&leaf| run[leaf].needs_fencing() || self.schedule.runs_until_fencing(leaf));
             run[*node].unclean
                 && self
                     .fencing_of(*node)
