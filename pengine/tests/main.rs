@@ -47,6 +47,7 @@ mod report;
 mod roll;
 mod root_causes;
 mod running_cluster;
+mod scarce_room;
 mod scenarios;
 mod schema_check;
 mod scripted;

@@ -127,3 +127,10 @@ fn of_random_clusters() {
     let first = sample::number_in("PENGINE_SEED").unwrap_or(0);
     judge_all((first..).filter_map(Subject::random).take(sample::count("PENGINE_ANSWERS", 32).try_into().unwrap()));
 }
+
+/// In 4583, a resource without needs can run only if its group takes the room of another one. In 7013, a failed instance has room that
+/// a group is waiting for. In 7221, a fence device has to stop on a node that can't be fenced.
+#[test]
+fn of_rare_clusters() {
+    judge_all([4583, 7013, 7221].into_iter().map(|seed| Subject::random(seed).unwrap()));
+}

@@ -114,10 +114,15 @@ impl Cluster {
         resource.is_primitive() && !resource.removed && !resource.is_connection && (top.is_primitive() || top.is_group())
     }
 
+    /// The only node on which a primitive is active, if that is online and clean.
+    pub fn present_node(&self, leaf: ResourceId) -> Option<NodeId> {
+        let [node] = self[leaf].active_on[..] else { return None };
+        self[node].is_online_clean().then_some(node)
+    }
+
     /// The node on which a primitive serves its users.
     pub fn healthy_node(&self, leaf: ResourceId) -> Option<NodeId> {
-        let [node] = self[leaf].active_on[..] else { return None };
-        (!self[leaf].failed && self[node].is_online_clean()).then_some(node)
+        self.present_node(leaf).filter(|_| !self[leaf].failed)
     }
 
     /// The target of a live migration that has begun. It lasts until the source is cleaned up.

@@ -40,6 +40,8 @@ pub struct Precautions {
     pub outstaying_primaries: Places,
     /// The nodes that win a tie of promotion scores, by clone.
     pub next_primaries: Places,
+    /// The nodes that win whatever their promotion scores, if they may be promoted at all, by clone.
+    pub fixed_primaries: Places,
     /// The primitives that are left alone, because a live migration was refused.
     pub unmovable: BTreeSet<String>,
     /// The nodes where a failed probe counts against that node alone.

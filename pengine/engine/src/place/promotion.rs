@@ -138,6 +138,10 @@ fn sort(run: &mut PlacementState<'_>, clone: ResourceId) {
         run[instance].promotion_priority = final_priority(run, clone, instance);
     }
     sort_for_promotion(run, &mut instances);
+    if let Some(nodes) = run.precautions.fixed_primaries.get(&run[clone].id) {
+        let is_fixed = |instance| run.cluster.single_assigned_node(instance).is_some_and(|node| nodes.contains(&run[node].name));
+        instances.sort_by_key(|&instance| !is_fixed(instance));
+    }
     run.cluster.reorder_instances(clone, instances);
 }
 

@@ -119,7 +119,19 @@ impl<'c> Schedule<'c> {
             return None;
         }
         let placer_and_later = [Self::placed, Self::with_switchovers, Self::with_held_stops];
-        self.revised_by(self.prepared(), &placer_and_later)
+        let prepared = self.prepared();
+        let before = prepared.as_ref().unwrap_or(self);
+        let Some(placed) = before.revised_by(None, &placer_and_later) else { return prepared };
+        if !placed.holds_primary_against_pins(before) {
+            return Some(placed);
+        }
+        let held = before.again_with(before.run.precautions.clone().holding(placed.run.precautions.holds.clone()));
+        held.revised_by(None, &placer_and_later).or(Some(held))
+    }
+
+    /// Whether a primary was held only after the placer had its say. Its followers may then be pinned to a node that it never gets to.
+    fn holds_primary_against_pins(&self, before_placer: &Self) -> bool {
+        !self.run.precautions.pins.is_empty() && self.run.precautions.holds != before_placer.run.precautions.holds
     }
 
     /// The decision with the precautions that come before the placer. What can't move has to be known before anything is placed around it.

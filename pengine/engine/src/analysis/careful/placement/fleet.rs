@@ -58,6 +58,8 @@ pub(super) struct Unit {
     /// How many instances it should have.
     pub count: usize,
     pub priority: i32,
+    /// Only a higher priority preempts it. That of its followers counts, too, or they would stop what they came for.
+    pub defended_priority: i32,
     pub stickiness: Score,
     /// Where it is active or assigned.
     pub homes: Arc<[Home]>,

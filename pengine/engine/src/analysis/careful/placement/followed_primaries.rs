@@ -7,10 +7,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::fleet::{Fleet, UnitKind};
 use super::modelling::foreseen_node;
-use crate::model::{NodeId, ResourceId, Role, SchedulerState};
+use crate::cib::Score;
+use crate::model::{Cluster, Colocation, NodeId, Places, ResourceId, Role, SchedulerState};
+use crate::schedule::Schedule;
 
 /// The nodes of the primaries, by promotable clone.
 pub(super) type OtherPrimaries = BTreeMap<ResourceId, BTreeSet<NodeId>>;
+
+pub(super) fn by_name(cluster: &Cluster, primaries: &OtherPrimaries) -> Places {
+    let names = |nodes: &BTreeSet<NodeId>| nodes.iter().map(|&node| cluster[node].name.clone()).collect();
+    primaries.iter().map(|(&clone, nodes)| (cluster[clone].id.clone(), names(nodes))).collect()
+}
 
 /// The nodes on which a resource will have a role.
 pub(super) fn nodes_in_role(
@@ -41,17 +48,33 @@ fn foreseen_in_role(run: &SchedulerState<'_>, resource: ResourceId, role: Option
     leaves
 }
 
+/// Whether a primitive follows a primary that the placer expects on another node than the scheduler's own run.
+pub(super) fn follows_other_primaries(run: &SchedulerState<'_>, leaf: ResourceId, others: &OtherPrimaries) -> bool {
+    let cluster = &run.cluster;
+    let colocations = cluster.ancestry(leaf).flat_map(|own| &cluster[own].this_with).map(|&id| &cluster[id]);
+    let mut clones = colocations.filter(|at| at.primary_role == Some(Role::Promoted)).map(|at| cluster.top_of(at.primary));
+    clones.any(|clone| nodes_in_role(run, clone, Some(Role::Promoted), others) != promoted_in(run, &cluster[clone].id))
+}
+
+/// The colocations by which units follow the role of a clone.
+fn role_colocations<'c>(fleet: &Fleet<'c>) -> impl Iterator<Item = &'c Colocation> {
+    let cluster = fleet.cluster;
+    let parts = fleet.units.iter().filter(|unit| unit.kind != UnitKind::Reserved).flat_map(|unit| unit.parts.iter());
+    let colocations = parts.flat_map(|part| cluster.ancestry(part.leaf)).flat_map(|own| &cluster[own].this_with);
+    colocations.map(|&id| &cluster[id]).filter(|at| at.primary_role.is_some() && at.dependent_role.is_none())
+}
+
+/// The nodes on which a run promotes a clone. A run with pins may have further instances, so the clone is found by its name.
+fn promoted_in(run: &SchedulerState<'_>, clone: &str) -> BTreeSet<NodeId> {
+    let leaves = run.cluster.find(clone).into_iter().flat_map(|clone| run.cluster.leaves(clone));
+    leaves.filter(|&leaf| run[leaf].next_role == Role::Promoted).filter_map(|leaf| run[leaf].assigned).collect()
+}
+
 /// The primaries that end up on other nodes than the placer has expected. Only clones count that a unit follows by role.
 pub(super) fn unforeseen(fleet: &Fleet<'_>, run: &SchedulerState<'_>, placed: &SchedulerState<'_>) -> OtherPrimaries {
     let (cluster, mut found) = (&run.cluster, OtherPrimaries::new());
-    let parts = fleet.units.iter().filter(|unit| unit.kind != UnitKind::Reserved).flat_map(|unit| unit.parts.iter());
-    let colocations = parts.flat_map(|part| cluster.ancestry(part.leaf)).flat_map(|own| &cluster[own].this_with);
-    let by_role = colocations.map(|&id| &cluster[id]).filter(|at| at.primary_role.is_some() && at.dependent_role.is_none());
-    for clone in BTreeSet::from_iter(by_role.map(|at| cluster.top_of(at.primary))) {
-        // That run may have further instances, so the clone is found by its name.
-        let leaves = placed.cluster.find(&cluster[clone].id).into_iter().flat_map(|clone| placed.cluster.leaves(clone));
-        let promoted = leaves.filter(|&leaf| placed[leaf].next_role == Role::Promoted);
-        let nodes = BTreeSet::from_iter(promoted.filter_map(|leaf| placed[leaf].assigned));
+    for clone in BTreeSet::from_iter(role_colocations(fleet).map(|at| cluster.top_of(at.primary))) {
+        let nodes = promoted_in(placed, &cluster[clone].id);
         let foreseen = nodes_in_role(run, clone, Some(Role::Promoted), &OtherPrimaries::new());
         // A promotion that is merely put off is no reason to place anything in another way.
         if nodes.len() == foreseen.len() && nodes != foreseen {
@@ -59,4 +82,85 @@ pub(super) fn unforeseen(fleet: &Fleet<'_>, run: &SchedulerState<'_>, placed: &S
         }
     }
     found
+}
+
+/// The primitives that follow a clone whose replica has lost its room only in the scheduler's own run. That run could not promote the
+/// replica, so it doesn't tell where they belong.
+fn misled_followers<'c>(fleet: &Fleet<'c>, run: &SchedulerState<'_>) -> Vec<&'c str> {
+    let (cluster, mut found) = (fleet.cluster, Vec::new());
+    let is_displaced = |leaf: ResourceId| run[leaf].role == Role::Unpromoted && foreseen_node(run, leaf) != run[leaf].assigned;
+    for colocation in role_colocations(fleet) {
+        if cluster.leaves(colocation.primary).into_iter().any(is_displaced) {
+            found.extend(cluster.leaves(colocation.dependent).into_iter().map(|leaf| cluster[leaf].xml_id.as_str()));
+        }
+    }
+    found
+}
+
+/// The pinned primitives that merely prefer to be with a primary or apart from it, also through other resources.
+fn loose_followers<'c>(cluster: &'c Cluster, clone: ResourceId, placed: &SchedulerState<'_>) -> Vec<&'c str> {
+    let by_role = cluster[clone].with_this.iter().filter(|&&id| cluster[id].primary_role == Some(Role::Promoted));
+    let (mut open, mut seen, mut found) = (Vec::from_iter(by_role.map(|&id| (id, false))), BTreeSet::new(), Vec::new());
+    while let Some((id, was_loose)) = open.pop() {
+        let is_loose = was_loose || ![Score::INFINITY, Score::MINUS_INFINITY].contains(&cluster[id].score);
+        if !seen.insert((id, is_loose)) {
+            continue;
+        }
+        for part in cluster.tree_of(cluster[id].dependent) {
+            open.extend(cluster[part].with_this.iter().map(|&next| (next, is_loose)));
+            let name = cluster[part].xml_id.as_str();
+            // A resource that gets no node has to lose its say.
+            if is_loose && placed.precautions.pins.get(name).is_some_and(|pin| !pin.nodes.is_empty()) {
+                found.push(name);
+            }
+        }
+    }
+    found
+}
+
+impl Schedule<'_> {
+    /// The primaries that belong on other nodes than the placer has expected for a decision.
+    pub(super) fn other_primaries(&self, fleet: &Fleet<'_>, placed: &Self) -> OtherPrimaries {
+        let (found, followers) = (unforeseen(fleet, &self.run, &placed.run), misled_followers(fleet, &self.run));
+        if !found.is_empty() || followers.is_empty() {
+            return found;
+        }
+        // The pins of the followers would only confirm what was expected. All others give the replicas their room back.
+        unforeseen(fleet, &self.run, &placed.without_pins(&followers).run)
+    }
+
+    /// The clones whose primaries were drawn away by pins, each with the nodes that they would otherwise have.
+    ///
+    /// To the scheduler, a pin is a ban from other nodes. So a resource that merely prefers the primary, and has room only on another
+    /// node, draws the primary there. The scheduler's own run would move it back with the next decision, and so on for ever.
+    pub(super) fn drawn_primaries(&self, placed: &Self) -> Places {
+        let (run, cluster, mut found) = (&self.run, &self.run.cluster, OtherPrimaries::new());
+        for &clone in cluster.top.iter().filter(|&&top| cluster[top].promotable) {
+            let followers = loose_followers(cluster, clone, &placed.run);
+            if followers.is_empty() {
+                continue;
+            }
+            let (name, mut expected) =
+                (&cluster[clone].id, nodes_in_role(run, clone, Some(Role::Promoted), &OtherPrimaries::new()));
+            let primaries = cluster.leaves(clone).into_iter().filter(|&leaf| cluster[leaf].role == Role::Promoted);
+            expected.extend(primaries.filter_map(|leaf| cluster.healthy_node(leaf)));
+            let with_pins = promoted_in(&placed.run, name);
+            if with_pins.is_subset(&expected) {
+                continue;
+            }
+            let without_pins = promoted_in(&placed.without_pins(&followers).run, name);
+            if !without_pins.is_empty() && without_pins != with_pins {
+                found.insert(clone, without_pins);
+            }
+        }
+        by_name(cluster, &found)
+    }
+
+    fn without_pins(&self, resources: &[&str]) -> Self {
+        let mut precautions = self.run.precautions.clone();
+        for &resource in resources {
+            precautions.pins.remove(resource);
+        }
+        self.again_with(precautions)
+    }
 }

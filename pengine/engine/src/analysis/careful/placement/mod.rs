@@ -45,7 +45,7 @@ pub use preemption::PREEMPTION;
 pub(super) use rolling::has_monitor;
 pub use slow_starts::UnawaitedStart;
 
-use crate::model::{ActionId, ActionKey, Cluster, NodeId, ResourceId, Role, Task};
+use crate::model::{ActionId, ActionKey, Cluster, NodeId, Places, ResourceId, Role, Task};
 use crate::schedule::Schedule;
 
 /// The move of a healthy resource.
@@ -69,8 +69,8 @@ fn lacks_primary(cluster: &Cluster, leaf: ResourceId) -> bool {
 }
 
 impl Schedule<'_> {
-    /// Whether the placer has to decide. A plan stands that leaves each competing primitive on its assigned node, because the placer
-    /// would do the same. This also works for an excerpt, which has all that moves or waits.
+    /// Whether the placer has to decide. A plan stands that leaves each competing primitive on its assigned node, with all that must
+    /// run beside it, because the placer would do the same. This also works for an excerpt, which has all that moves or waits.
     pub(super) fn needs_placer(&self) -> bool {
         let (run, cluster) = (&self.run, &self.run.cluster);
         if run.own_scores.is_none() || cluster.options.stop_all_resources {
@@ -90,6 +90,7 @@ impl Schedule<'_> {
         };
         rebalance::requests(cluster).next().is_some()
             || cluster.resources.ids().any(|id| cluster.competes(id) && is_unsettled(id))
+            || modelling::has_stranded_part(run)
     }
 
     /// Whether the transition may give a held replica its turn, or free room for an instance that has none. One without agent calls
@@ -117,14 +118,32 @@ impl Schedule<'_> {
         }
         let mut fleet = Fleet::of(&self.run);
         let placed = self.placed_without_futile_moves(&mut fleet)?;
-        let primaries = followed_primaries::unforeseen(&fleet, &self.run, &placed.run);
+        if let Some(steadied) = self.placed_around(self.drawn_primaries(&placed)) {
+            return Some(steadied);
+        }
+        let primaries = self.other_primaries(&fleet, &placed);
         if primaries.is_empty() {
             return Some(placed);
         }
-        // The second result is better only if its primaries are those that it was made for.
+        // The second result is better only if its primaries are those that it was made for. If neither has them, the units and the
+        // primaries would chase each other, so the primaries are fixed.
         let mut fleet = Fleet::expecting(&self.run, &primaries);
         let again = self.placed_without_futile_moves(&mut fleet);
-        again.filter(|again| followed_primaries::unforeseen(&fleet, &self.run, &again.run) == primaries).or(Some(placed))
+        let again = again.filter(|again| followed_primaries::unforeseen(&fleet, &self.run, &again.run) == primaries);
+        again.or_else(|| self.placed_around(followed_primaries::by_name(&self.run.cluster, &primaries))).or(Some(placed))
+    }
+
+    /// The decision in which some clones have their primaries on these nodes. None if all of them are fixed already, which ends the
+    /// recursion.
+    fn placed_around(&self, mut primaries: Places) -> Option<Self> {
+        primaries.retain(|clone, _| !self.run.precautions.fixed_primaries.contains_key(clone));
+        if primaries.is_empty() {
+            return None;
+        }
+        let mut precautions = self.run.precautions.clone();
+        precautions.fixed_primaries.extend(primaries);
+        let fixed = self.again_with(precautions);
+        fixed.placed().or(Some(fixed))
     }
 
     fn placed_without_futile_moves(&self, fleet: &mut Fleet<'_>) -> Option<Self> {

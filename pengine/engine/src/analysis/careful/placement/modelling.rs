@@ -29,8 +29,21 @@ impl Modelled {
     }
 }
 
+/// Whether the scheduler has given no node to a part of a set, although another node for the whole set might help it.
+pub(super) fn has_stranded_part(run: &SchedulerState<'_>) -> bool {
+    let cluster = &run.cluster;
+    let is_stranded = |leaf: ResourceId| {
+        cluster.is_single(leaf)
+            && cluster[leaf].assigned.is_none()
+            && cluster.nodes.ids().any(|node| run.own_score(leaf, node).is_some())
+    };
+    // The first test only saves the time for the sets.
+    cluster.resources.ids().any(is_stranded) && Modelled::of(run).sets.iter().flatten().any(|&(leaf, _)| is_stranded(leaf))
+}
+
 /// The node where a primitive that the scheduler places will be. The scheduler's own run may have taken it off its node only for a
-/// resource that the placer puts elsewhere, so it keeps that node unless it prefers the other one.
+/// resource that the placer puts elsewhere, so it keeps that node unless it prefers the other one. That also holds for one that has
+/// failed, or its restart would depend on what else is waiting for room.
 pub(super) fn foreseen_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Option<NodeId> {
     let assigned = run[leaf].assigned;
     let is_displaced = |&home: &NodeId| {
@@ -42,7 +55,7 @@ pub(super) fn foreseen_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Optio
             && run.cluster.allowed[leaf].score(home).is_none_or(Score::is_negative)
             && assigned.and_then(|node| run.own_score(leaf, node)) <= own
     };
-    run.cluster.healthy_node(leaf).filter(is_displaced).or(assigned)
+    run.cluster.present_node(leaf).filter(is_displaced).or(assigned)
 }
 
 fn has_displaced_launcher(run: &SchedulerState<'_>, guest: NodeId) -> bool {

@@ -101,12 +101,17 @@ fn limit_others(ledger: &Ledger<'_>, precautions: &mut Precautions) {
             // The scheduler settles the conflicts among its own resources. But it can overcommit a node with resources that prefer to be
             // together, so one whose reservation has failed may take only what is free.
             let has_failed = ledger.of_unit(at).any(|instance| ledger.node(instance).is_none());
+            // So may one that keeps its node against the scheduler's own run. A node that only seems to have room would lure it away, and
+            // it would stop.
+            let takes_only_free_room = has_failed || ledger.nodes_of(at).any(|node| cluster[leaf].assigned != Some(node));
             // Without a reservation, it must not drag a healthy resource off its node. That would return with the next decision.
             let is_stranded = ledger.nodes_of(at).next().is_none() && follows_staying_resource(cluster, leaf);
+            // Nor may it get a node that it never reaches, or others would make way for it and follow it there in vain.
+            let may_leave = !is_stranded && !is_below_blocked_member(cluster, leaf);
             let is_pinned = |&instance: &usize| ledger.unit(instance).kind != UnitKind::Reserved;
             let is_open = |&node: &NodeId| {
-                let others = Vec::from_iter(ledger.guests(node).filter(|guest| !has_failed && !is_pinned(guest)));
-                !is_stranded
+                let others = Vec::from_iter(ledger.guests(node).filter(|guest| !takes_only_free_room && !is_pinned(guest)));
+                may_leave
                     && ledger.has_room(&unit.parts[0].needs, node, &others)
                     && !ledger.rivals(at, node).any(|rival| is_pinned(&rival))
             };
@@ -116,6 +121,13 @@ fn limit_others(ledger: &Ledger<'_>, precautions: &mut Precautions) {
     for (id, nodes) in open.into_iter().filter(|(_, nodes)| nodes.len() < cluster.nodes.len()) {
         precautions.pins.entry(id.to_owned()).or_insert_with(|| Pin { nodes: names(cluster, nodes), reason: PinReason::Limited });
     }
+}
+
+/// Whether an active primitive can't stop, because a later member of its group has failed to.
+fn is_below_blocked_member(cluster: &Cluster, leaf: ResourceId) -> bool {
+    let group = cluster[leaf].parent.filter(|&group| cluster[group].group().is_some_and(|group| group.ordered));
+    let mut later = group.into_iter().flat_map(|group| &cluster[group].children).skip_while(|&&member| member != leaf).skip(1);
+    cluster.is_active(leaf) && later.any(|&member| cluster[member].blocked && cluster.is_active(member))
 }
 
 /// Whether a primitive must run with a single one that can stay on its node.

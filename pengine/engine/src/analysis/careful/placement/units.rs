@@ -9,13 +9,15 @@ use rustc_hash::FxBuildHasher;
 
 use super::assignments::{Assignment, Claim};
 use super::fleet::{Amounts, Fleet, Home, Part, Partition, Partner, Spread, Unit, UnitKind, available_nodes};
-use super::followed_primaries::{OtherPrimaries, nodes_in_role};
+use super::followed_primaries::{OtherPrimaries, follows_other_primaries, nodes_in_role};
 use super::modelling::{Modelled, Set, foreseen_node};
 use super::rebalance;
 use super::scores::{Row, Rows};
 use crate::analysis::record::FAILED_START;
 use crate::cib::Score;
-use crate::model::{ActionKey, BanReason, Cluster, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task};
+use crate::model::{
+    ActionKey, BanReason, Cluster, Colocation, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task,
+};
 use crate::place::promotion_score::agent_score;
 
 struct Builder<'c, 'r, 'p> {
@@ -109,6 +111,7 @@ impl<'c> Builder<'c, '_, '_> {
             kind,
             count: 1,
             priority,
+            defended_priority: leaves().flat_map(|leaf| priorities_of_followers(cluster, leaf, kind)).fold(priority, i32::max),
             // A part of a group is of no use alone.
             may_run_alone: parts.len() > 1 && first.parent.is_none() && first.priority >= priority,
             primaries: match kind {
@@ -140,9 +143,11 @@ impl<'c> Builder<'c, '_, '_> {
         for (leaf, after) in set {
             let mut scores = Vec::from_iter(cluster.nodes.ids().map(|node| run.own_score(*leaf, node)));
             self.follow_others(*leaf, &mut scores);
-            // A part that can run nowhere is left to the scheduler, with all that need it. It comes to the same result.
+            // A part that can run nowhere is left to the scheduler, with all that need it. It comes to the same result, unless it has
+            // other primaries. Then the part needs a pin, or its preferences would move them in vain.
             let after: Option<Vec<usize>> = after.iter().map(|&first| indices[first]).collect();
-            let after = after.filter(|_| scores.iter().any(Option::is_some));
+            let after =
+                after.filter(|_| scores.iter().any(Option::is_some) || follows_other_primaries(run, *leaf, self.primaries));
             indices.push(after.is_some().then_some(parts.len()));
             parts.extend(after.map(|after| self.part(*leaf, scores, &cluster[*leaf].active_on, after)));
         }
@@ -371,6 +376,18 @@ impl<'c> Builder<'c, '_, '_> {
             }
         }
     }
+}
+
+/// The priorities of the resources that want to run beside a primitive. Those of a single unit are among its own parts.
+fn priorities_of_followers(cluster: &Cluster, leaf: ResourceId, kind: UnitKind) -> impl Iterator<Item = i32> {
+    let is_followed = move |colocation: &&Colocation| match kind {
+        UnitKind::Single => false,
+        UnitKind::Clone(_) => true,
+        UnitKind::Reserved => colocation.primary_role.is_none_or(|role| role == cluster[leaf].next_role),
+    };
+    let colocations = cluster.ancestry(leaf).flat_map(|own| &cluster[own].with_this).map(|&id| &cluster[id]);
+    let attracting = colocations.filter(|colocation| colocation.score > Score::ZERO).filter(is_followed);
+    attracting.map(|colocation| cluster[cluster.outermost_of(colocation.dependent)].priority)
 }
 
 /// The score on a node of a primitive in a clone. The scheduler gives no stickiness to an instance beyond `clone-max`, and its choice of

@@ -7,7 +7,6 @@ use std::sync::Arc;
 use smol_str::SmolStr;
 
 use super::super::fleet::{Amounts, Fleet, UnitKind};
-use super::super::followed_primaries::unforeseen;
 use super::super::ledger::Ledger;
 use super::FleetPlanner;
 use super::choices::Choice;
@@ -63,11 +62,15 @@ impl Prepared<'_> {
         let others = free.map(|free| self.needs_of_others(&ledger, free));
         let placed = self.schedule.with_promotions_first(placed.as_ref().unwrap_or(self.schedule), ledger).or(placed);
         // The units have to be placed again for these primaries, and the planner keeps only one model of each component.
-        if placed.as_ref().is_some_and(|placed| !unforeseen(self.fleet, &self.schedule.run, &placed.run).is_empty()) {
+        let has_other_primaries = |placed: &Schedule<'_>| {
+            !self.schedule.drawn_primaries(placed).is_empty() || !self.schedule.other_primaries(self.fleet, placed).is_empty()
+        };
+        if placed.as_ref().is_some_and(has_other_primaries) {
             return None;
         }
         let revised = self.schedule.revised_by(placed, &[Schedule::with_held_stops]);
         let mut schedule = match revised {
+            Some(revised) if revised.holds_primary_against_pins(self.schedule) => return None,
             Some(revised) => revised,
             None if self.schedule.may_have_waits() => self.schedule.again_with(self.schedule.run.precautions.clone()),
             None => return self.part(self.schedule, blocked),
