@@ -8,7 +8,7 @@ use super::attributes::{set_transient_attribute, transient_attribute};
 use super::context::Context;
 use super::{CallResult, Operation, base_name};
 
-/// Marks the primaries of these primitives before their histories are dropped.
+/// Marks the serving primaries of these primitives by their histories, for example before those are dropped.
 pub(super) fn remember(context: &mut Context, primitives: &[String]) {
     for primitive in primitives {
         let name = format!("{SERVING_PRIMARY}{primitive}");
@@ -36,16 +36,19 @@ pub(super) fn follow_role(context: &mut Context, operation: &Operation, result: 
         set_transient_attribute(context, &operation.node, &name, value.as_deref());
     }
     if let Some(time) = value {
-        renew_marks(context, &name, &time, operation.promoted_max().unwrap_or(1));
+        renew_marks(context, base_name(&operation.resource), &time, operation.promoted_max().unwrap_or(1));
     }
 }
 
 /// Gives the primaries that serve beside a new one the same time, so that only one that was away meanwhile ranks lower. If too many
 /// nodes have a mark, such a primary has just returned, and must keep its old time.
-fn renew_marks(context: &mut Context, name: &str, time: &str, promoted_max: usize) {
+fn renew_marks(context: &mut Context, primitive: &str, time: &str, promoted_max: usize) {
     if promoted_max < 2 {
         return;
     }
+    // A maintenance has ended the marks of those that were promoted before it.
+    remember(context, &[primitive.to_owned()]);
+    let name = &format!("{SERVING_PRIMARY}{primitive}");
     let mark_on = |node: &str| transient_attribute(context.document.cib(), node, name);
     let marked = Vec::from_iter(context.online_nodes().filter(|node| mark_on(node).is_some()));
     if marked.len() > promoted_max {

@@ -58,12 +58,12 @@ pub(super) struct Unit {
     /// How many instances it should have.
     pub count: usize,
     pub priority: i32,
-    /// Only a higher priority preempts it. That of its followers counts, too, or they would stop what they came for.
-    pub defended_priority: i32,
     pub stickiness: Score,
     /// Where it is active or assigned.
     pub homes: Arc<[Home]>,
     pub partners: Vec<Partner>,
+    /// The instances that it comes to a node for, by unit and node. It never preempts one of them.
+    pub followed: Vec<(usize, NodeId)>,
     pub spread: Option<Spread>,
     /// How many instances a planned change has to leave serving.
     pub min_available: usize,

@@ -82,7 +82,8 @@ fn victims_on(ledger: &Ledger<'_>, instance: usize, node: NodeId) -> Option<Vec<
     let (unit, needs) = (ledger.unit(instance), &ledger.get(instance).needs);
     let may_stop = |victim: usize| {
         let yields = unit.partners.iter().any(|partner| partner.yields && partner.unit == ledger.get(victim).unit);
-        (yields || ledger.unit(victim).defended_priority < unit.priority)
+        (yields || ledger.unit(victim).priority < unit.priority)
+            && !unit.followed.contains(&(ledger.get(victim).unit, node))
             && ledger.home(victim).is_none_or(|home| unit.may_displace && !home.is_fixed)
     };
     let mut rivals = Vec::from_iter(ledger.rivals(ledger.get(instance).unit, node));

@@ -15,9 +15,7 @@ use super::rebalance;
 use super::scores::{Row, Rows};
 use crate::analysis::record::FAILED_START;
 use crate::cib::Score;
-use crate::model::{
-    ActionKey, BanReason, Cluster, Colocation, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task,
-};
+use crate::model::{ActionKey, BanReason, Cluster, NodeId, OrderingKinds, ResourceId, Role, SchedulerState, Side, Task};
 use crate::place::promotion_score::agent_score;
 
 struct Builder<'c, 'r, 'p> {
@@ -63,6 +61,7 @@ impl<'c> Fleet<'c> {
             }
         }
         builder.add_partners();
+        builder.add_followed();
         builder.add_orders();
         builder.fleet
     }
@@ -111,7 +110,6 @@ impl<'c> Builder<'c, '_, '_> {
             kind,
             count: 1,
             priority,
-            defended_priority: leaves().flat_map(|leaf| priorities_of_followers(cluster, leaf, kind)).fold(priority, i32::max),
             // A part of a group is of no use alone.
             may_run_alone: parts.len() > 1 && first.parent.is_none() && first.priority >= priority,
             primaries: match kind {
@@ -123,6 +121,7 @@ impl<'c> Builder<'c, '_, '_> {
             stickiness: leaves().fold(Score::ZERO, |sum, leaf| sum + cluster[leaf].stickiness.max(Score::ZERO)),
             homes: Arc::default(),
             partners: Vec::new(),
+            followed: Vec::new(),
             spread: None,
             min_available: 0,
             migrates: kind == UnitKind::Single && leaves().all(|leaf| cluster[leaf].may_migrate && is_alone(leaf)),
@@ -359,6 +358,24 @@ impl<'c> Builder<'c, '_, '_> {
         }
     }
 
+    fn add_followed(&mut self) {
+        for (_, colocation) in self.cluster().colocations.iter().filter(|(_, colocation)| colocation.score > Score::ZERO) {
+            let nodes = nodes_in_role(self.run, colocation.primary, colocation.primary_role, self.primaries);
+            let primaries = self.units_in(colocation.primary);
+            for dependent in self.units_in(colocation.dependent) {
+                let unit = &mut self.fleet.units[dependent];
+                // A mere preference counts only if the scheduler has chosen the node for the primary on it. Without that primary, it
+                // would choose another node, and chase the next one.
+                let comes_for_primary = unit.kind == UnitKind::Reserved && colocation.primary_role == Some(Role::Promoted);
+                if colocation.score == Score::INFINITY || comes_for_primary {
+                    for &primary in primaries.iter().filter(|&&primary| primary != dependent) {
+                        unit.followed.extend(nodes.iter().map(|&node| (primary, node)));
+                    }
+                }
+            }
+        }
+    }
+
     fn add_orders(&mut self) {
         let run = self.run;
         for ordering in run.plan.orderings.iter().filter(|ordering| ordering.kinds.contains(OrderingKinds::FIRST_IMPLIES_THEN)) {
@@ -376,18 +393,6 @@ impl<'c> Builder<'c, '_, '_> {
             }
         }
     }
-}
-
-/// The priorities of the resources that want to run beside a primitive. Those of a single unit are among its own parts.
-fn priorities_of_followers(cluster: &Cluster, leaf: ResourceId, kind: UnitKind) -> impl Iterator<Item = i32> {
-    let is_followed = move |colocation: &&Colocation| match kind {
-        UnitKind::Single => false,
-        UnitKind::Clone(_) => true,
-        UnitKind::Reserved => colocation.primary_role.is_none_or(|role| role == cluster[leaf].next_role),
-    };
-    let colocations = cluster.ancestry(leaf).flat_map(|own| &cluster[own].with_this).map(|&id| &cluster[id]);
-    let attracting = colocations.filter(|colocation| colocation.score > Score::ZERO).filter(is_followed);
-    attracting.map(|colocation| cluster[cluster.outermost_of(colocation.dependent)].priority)
 }
 
 /// The score on a node of a primitive in a clone. The scheduler gives no stickiness to an instance beyond `clone-max`, and its choice of

@@ -118,6 +118,9 @@ impl FleetPlanner {
             for partner in &mut unit.partners {
                 partner.unit = numbers[component][partner.unit];
             }
+            for (followed, _) in &mut unit.followed {
+                *followed = numbers[component][*followed];
+            }
             fleet.units.push(unit);
         }
         (fleet, numbers)

@@ -18,7 +18,7 @@ pub(super) struct Model {
     pub cast: Cast,
     /// Its excerpt had all nodes, so that a change of any node concerns it.
     pub has_all_nodes: bool,
-    /// Their partners are numbered among themselves. The resources that they name are those of a run that has ended.
+    /// They refer to each other by their numbers in this list. The resources that they name are those of a run that has ended.
     pub units: Vec<Unit>,
     pub labels: Vec<Label>,
     /// The numbers of the capacities that it needs.
@@ -88,6 +88,9 @@ impl Model {
                 part.scores = outer_scores(&part.scores, excerpt, &cast, hosts);
             }
             for node in Arc::make_mut(&mut unit.homes).iter_mut().map(|home| &mut home.node).chain(&mut unit.failed_starts) {
+                *node = excerpt.outer(*node);
+            }
+            for (_, node) in &mut unit.followed {
                 *node = excerpt.outer(*node);
             }
             let of_partners = unit.partners.iter_mut().map(|partner| &mut partner.partition);
