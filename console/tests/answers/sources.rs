@@ -9,12 +9,18 @@ use super::{Findings, Live};
 /// A bundle takes longer than all other commands together.
 const BUNDLE_ONE_IN: u8 = 10;
 
+/// Only a daemon knows corosync's settings, and what the other daemons have said about sbd.
+fn needs_daemon(problem: &str) -> bool {
+    problem.contains("watchdog fencing doesn't work for") || problem.contains("nobody would read the message to reset it")
+}
+
 pub fn judge(live: &Live, story: &Story, chance: &mut Rng, found: &mut Findings) {
     let program = &live.program;
     let resource = story.lost().pop_first().or_else(|| chance.choice(story.after.keys()).cloned()).unwrap();
     let answers = |source: &str| {
         let status = program.json(&format!("pengine status {}", source.trim_start_matches("-L")));
-        let mut problems = Vec::from_iter(list(&status["problems"]).iter().map(|problem| problem["subject"].to_string()));
+        let problems = list(&status["problems"]).iter().filter(|problem| !needs_daemon(&problem.to_string()));
+        let mut problems = Vec::from_iter(problems.map(|problem| problem["subject"].to_string()));
         // A daemon that plans by component lists equally urgent problems by component.
         problems.sort();
         let is_quorum_lost = !status["outage"]["no_quorum"].is_null();

@@ -145,10 +145,11 @@ impl Status {
         status
     }
 
-    /// Sorts the problems, and drops the causes of outages. Both depend on the order in which the scheduler places resources, and that
+    /// Sorts the problems and the notes, and drops the causes of outages. Both depend on the order in which the scheduler places resources, and that
     /// differs between an excerpt and a whole plan.
     fn without_traces_of_placing(mut self) -> Self {
         self.problems.sort_by(|one, other| one.text.cmp(&other.text));
+        self.notes.sort_by(|one, other| one.text.cmp(&other.text));
         for problem in self.problems.iter_mut().filter(|problem| problem.kind == ProblemKind::Down) {
             problem.cause = None;
         }

@@ -110,7 +110,12 @@ fn pairs_by_precedence<'c>(owners: &[ElementRef<'c>], kind: &str) -> impl Iterat
         (set.child("rule").is_some(), Reverse(score.unwrap_or_default()))
     });
     let pairs = sets.into_iter().flat_map(|set| set.child("attributes").unwrap_or(set).children_named("nvpair"));
-    pairs.filter_map(|pair| resolved(pair, configuration_of(pair)))
+    pairs.filter_map(resolved_pair)
+}
+
+/// The pair itself, or the one that it refers to.
+pub(super) fn resolved_pair(pair: ElementRef<'_>) -> Option<ElementRef<'_>> {
+    resolved(pair, configuration_of(pair))
 }
 
 fn value_among<'c>(pairs: impl Iterator<Item = ElementRef<'c>>, name: &str) -> Option<&'c str> {

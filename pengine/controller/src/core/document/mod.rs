@@ -107,7 +107,9 @@ impl Document {
     ///
     /// The document without its status section can't be parsed. This doesn't happen with a CIB that was parsed before.
     pub fn new(cib: &Cib) -> Result<Self, CibError> {
-        Ok(Self::of(Cib::parse(configuration_text(cib))?))
+        let mut cib = Cib::parse(configuration_text(cib))?;
+        drop_recorded_time(&mut cib);
+        Ok(Self::of(cib))
     }
 
     pub(super) fn of(mut cib: Cib) -> Self {
@@ -408,6 +410,7 @@ impl Document {
 
     fn draft_from<E>(&self, mut cib: Cib, change: impl FnOnce(&mut Cib) -> Result<(), E>) -> Result<Draft, E> {
         change(&mut cib)?;
+        drop_recorded_time(&mut cib);
         let last = self.version().max(self.abandoned);
         let admin_epoch = version_of(&cib).admin_epoch.max(last.admin_epoch);
         let epoch = if admin_epoch > last.admin_epoch { version_of(&cib).epoch } else { last.epoch + 1 };
@@ -559,6 +562,14 @@ pub(crate) fn configuration_text(cib: &Cib) -> String {
     let root = kept.root().element_id();
     kept.tree_mut().unset(root, QUORUM_PANIC);
     kept.to_xml()
+}
+
+/// A saved input of the scheduler has the time of its decision. If a cluster kept that, each copy of its CIB would be judged for that time.
+fn drop_recorded_time(cib: &mut Cib) {
+    let root = cib.root().element_id();
+    if cib.root().attr("execution-date").is_some() {
+        cib.tree_mut().unset(root, "execution-date");
+    }
 }
 
 /// Whether the daemon writes an attribute of the root itself, whatever a change says.

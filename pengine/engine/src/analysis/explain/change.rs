@@ -212,9 +212,10 @@ fn clean_up(cib: &mut Cib, resource: &str, node: &str) {
 pub(super) fn set_meta_attribute(cib: &mut Cib, resource: &str, name: &str, value: &str) {
     let Some(resources) = cib.resources() else { return };
     let Some(element) = resources.descendants().find(|at| at.id() == Some(resource)) else { return };
-    let pairs: Vec<ElementId> = pairs_named(element, "meta_attributes", name).map(ElementRef::element_id).collect();
     let id = element.element_id();
     let tree = cib.tree_mut();
+    Sets::of(tree, id, "meta_attributes").copy_references(name);
+    let pairs: Vec<ElementId> = pairs_named(tree.get(id), "meta_attributes", name).map(ElementRef::element_id).collect();
     if pairs.is_empty() {
         Sets::of(tree, id, "meta_attributes").with_new_id("pengine-trial-meta").add(&[(name, value)]);
     }

@@ -201,6 +201,11 @@ impl<'s, 'c> Search<'s, 'c> {
                 found.insert(name.to_owned());
             }
         }
+        if !found.is_empty() {
+            // Nobody waits for a promotion that is not wanted, for example without its ticket.
+            let excused = Needs::of(run).with_dependents(switched_off(run));
+            found.retain(|name| !excused.iter().any(|need| *need == Need::Promoted(name)));
+        }
         found
     }
 

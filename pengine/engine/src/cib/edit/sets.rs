@@ -1,6 +1,7 @@
 //! Sets and removes name-value pairs.
 
 use super::{Ids, OPTIONS_SET, is_resource};
+use crate::cib::configured::resolved_pair;
 use crate::cib::{ElementId, ElementRef, Tree, xml_id};
 
 /// The pairs with a name in an element's sets of one kind.
@@ -50,6 +51,7 @@ impl<'t> Sets<'t> {
     /// Sets a value. The first pair with the name is changed in place. A new one goes to the first set that always applies, or else to a
     /// new set. Without a value, the name is removed from all sets.
     pub fn set(&mut self, name: &str, value: Option<&str>) {
+        self.copy_references(name);
         let owner = self.tree.get(self.owner);
         let pairs: Vec<ElementId> = pairs_named(owner, self.kind, name).map(ElementRef::element_id).collect();
         let Some(value) = self.change(&pairs, value) else { return };
@@ -62,6 +64,7 @@ impl<'t> Sets<'t> {
 
     /// Sets or removes a value in the set with this id. The set is added if it is missing.
     pub fn set_in(&mut self, id: &str, name: &str, value: Option<&str>) {
+        self.copy_references(name);
         let found = self.tree.get(self.owner).children_named(self.kind).find(|set| set.id().unwrap_or_default() == id);
         let set = found.map(ElementRef::element_id).unwrap_or_else(|| self.add_set_with(id));
         let pairs: Vec<ElementId> = pairs_in(self.tree.get(set), name).map(ElementRef::element_id).collect();
@@ -74,6 +77,25 @@ impl<'t> Sets<'t> {
     pub fn add(&mut self, pairs: &[(impl AsRef<str>, impl AsRef<str>)]) {
         let set = self.add_set();
         pairs.iter().for_each(|(name, value)| self.add_pair(set, name.as_ref(), value.as_ref()));
+    }
+
+    /// Replaces the references to pairs with a name by copies. A new pair would lose to a reference before it, and a change of the
+    /// original would concern others, too.
+    pub(crate) fn copy_references(&mut self, name: &str) {
+        let (owner, mut copies) = (self.tree.get(self.owner), Vec::new());
+        for set in owner.children_named(self.kind) {
+            for reference in set.children_named("nvpair").filter(|pair| pair.attr("id-ref").is_some()) {
+                let Some(original) = resolved_pair(reference).filter(|pair| pair.attr("name") == Some(name)) else { continue };
+                let id = self.ids.take(&xml_id(&format!("{}-{name}", set.id().unwrap_or_default())));
+                copies.push((reference.element_id(), id, original.attr("value").unwrap_or_default().to_owned()));
+            }
+        }
+        for (pair, id, value) in copies {
+            self.tree.unset(pair, "id-ref");
+            for (attribute, text) in [("id", id.as_str()), ("name", name), ("value", &value)] {
+                self.tree.set(pair, attribute, text);
+            }
+        }
     }
 
     /// Changes or removes present pairs. Returns the value if it needs a new pair.
@@ -145,6 +167,14 @@ mod tests {
         assert_eq!(after(two, |sets| sets.set("x", Some("3"))), ["a", "ax=3", "b", "bx=2"]);
         assert_eq!(after(two, |sets| sets.set("x", None)), ["a", "b"]);
         assert_eq!(after(two, |sets| sets.set_in("b", "x", None)), ["a", "ax=1", "b"]);
+    }
+
+    #[test]
+    fn a_reference_gives_way_and_its_original_stays() {
+        let content = "<meta_attributes id='a'><nvpair id-ref='px'/></meta_attributes>\
+                       <primitive id='p'><meta_attributes id='b'><nvpair id='px' name='x' value='1'/></meta_attributes></primitive>";
+        assert_eq!(after(content, |sets| sets.set("x", Some("2"))), ["a", "a-x=2", "p", "b", "px=1"]);
+        assert_eq!(after(content, |sets| sets.set("y", Some("2"))), ["a", "a-y=2", "p", "b", "px=1"]);
     }
 
     #[test]
