@@ -116,7 +116,7 @@ impl Live {
 
     /// What really runs when the cluster has done all that it can.
     pub fn settle(&self) -> Result<Places, LeftOut> {
-        let places = self.runtime.block_on(self.controls.hurry()).unwrap().ok_or("it never comes to rest")?;
+        let places = self.runtime.block_on(self.controls.hurry()).unwrap().expect("it never comes to rest");
         // With scarce capacities, Pacemaker's scheduler may place the result of its own plan differently. So this is no end.
         let settings =
             Settings { now: std::time::UNIX_EPOCH.elapsed().unwrap().as_secs().try_into().unwrap(), ..Settings::default() };
