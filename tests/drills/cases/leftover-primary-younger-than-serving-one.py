@@ -1,7 +1,8 @@
 """A primary that was away gives way even to a serving one that was promoted before it.
 
 Situation: the cluster has no fencing. db has one primary, and gets a second one some seconds later. The daemon beside
-the second one is killed, and the third instance is promoted. Then that daemon returns, and its primary has the best score.
+the second one is killed, and the third instance is promoted. Then that daemon returns, and its primary has the best
+score.
 Right result: the returning primary is demoted. Pacemaker may choose any.
 Rules: NODE-101.
 """
