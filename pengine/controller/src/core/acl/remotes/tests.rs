@@ -294,7 +294,7 @@ fn only_exact_shapes_are_accepted() {
     };
     let refused = [
         cluster.replacing(r#"validate-with="none""#, r#"validate-with="pacemaker-4.0""#),
-        cluster.replacing("<cib ", r#"<cib execution-date="1" "#),
+        cluster.replacing("<cib ", r#"<cib remote-clear-port="1" "#),
         cluster.replacing(r#" epoch=""#, r#" epoch="9"#),
         cluster.replacing(r#"admin_epoch=""#, r#"admin_epoch="9"#),
         pair("", "a", r#"<alerts><alert id="x" path="/x"/></alerts>"#),
