@@ -204,7 +204,7 @@ impl<'s, 'c> Search<'s, 'c> {
         if !found.is_empty() {
             // Nobody waits for a promotion that is not wanted, for example without its ticket.
             let excused = Needs::of(run).with_dependents(switched_off(run));
-            found.retain(|name| !excused.iter().any(|need| *need == Need::Promoted(name)));
+            found.retain(|name| !excused.contains(&Need::Promoted(name)));
         }
         found
     }

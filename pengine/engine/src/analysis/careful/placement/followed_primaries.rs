@@ -2,12 +2,12 @@
 //!
 //! The preferences of such a unit can move a primary in the scheduler's own run. If the unit then gets no room on the node that it prefers,
 //! its pin takes that preference away, and the primary stays. The placer must not stop or move the unit for a switchover that never comes.
+//! A pin can also move a primary by itself, which the placer then has to prevent.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::fleet::{Fleet, UnitKind};
 use super::modelling::foreseen_node;
-use crate::cib::Score;
 use crate::model::{Cluster, Colocation, NodeId, Places, ResourceId, Role, SchedulerState};
 use crate::schedule::Schedule;
 
@@ -102,7 +102,7 @@ fn loose_followers<'c>(cluster: &'c Cluster, clone: ResourceId, placed: &Schedul
     let by_role = cluster[clone].with_this.iter().filter(|&&id| cluster[id].primary_role == Some(Role::Promoted));
     let (mut open, mut seen, mut found) = (Vec::from_iter(by_role.map(|&id| (id, false))), BTreeSet::new(), Vec::new());
     while let Some((id, was_loose)) = open.pop() {
-        let is_loose = was_loose || ![Score::INFINITY, Score::MINUS_INFINITY].contains(&cluster[id].score);
+        let is_loose = was_loose || !cluster[id].score.is_mandatory();
         if !seen.insert((id, is_loose)) {
             continue;
         }
