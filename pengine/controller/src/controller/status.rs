@@ -145,8 +145,8 @@ impl Status {
         status
     }
 
-    /// Sorts the problems and the notes, and drops the causes of outages. Both depend on the order in which the scheduler places resources, and that
-    /// differs between an excerpt and a whole plan.
+    /// Sorts the problems and the notes, and drops the causes of outages. These depend on the order in which the scheduler places
+    /// resources, and that differs between an excerpt and a whole plan.
     fn without_traces_of_placing(mut self) -> Self {
         self.problems.sort_by(|one, other| one.text.cmp(&other.text));
         self.notes.sort_by(|one, other| one.text.cmp(&other.text));

@@ -62,7 +62,7 @@ pub(super) struct Unit {
     /// Where it is active or assigned.
     pub homes: Arc<[Home]>,
     pub partners: Vec<Partner>,
-    /// The instances that it comes to a node for, by unit and node. It never preempts one of them.
+    /// The instances that it has to run beside, by unit and node. It never preempts one of them.
     pub followed: Vec<(usize, NodeId)>,
     pub spread: Option<Spread>,
     /// How many instances a planned change has to leave serving.

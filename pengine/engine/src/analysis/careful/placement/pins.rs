@@ -101,12 +101,12 @@ fn limit_others(ledger: &Ledger<'_>, precautions: &mut Precautions) {
             // The scheduler settles the conflicts among its own resources. But it can overcommit a node with resources that prefer to be
             // together, so one whose reservation has failed may take only what is free.
             let has_failed = ledger.of_unit(at).any(|instance| ledger.node(instance).is_none());
-            // So may one that keeps its node against the scheduler's own run. A node that only seems to have room would lure it away, and
-            // it would stop.
+            // The same limit applies to one that the scheduler's own run would move, but that keeps its node. Otherwise the scheduler
+            // could choose a node that turns out to be full, and stop it.
             let takes_only_free_room = has_failed || ledger.nodes_of(at).any(|node| cluster[leaf].assigned != Some(node));
             // Without a reservation, it must not drag a healthy resource off its node. That would return with the next decision.
             let is_stranded = ledger.nodes_of(at).next().is_none() && follows_staying_resource(cluster, leaf);
-            // Nor may it get a node that it never reaches, or others would make way for it and follow it there in vain.
+            // One that can't stop must not get another node either. Others would make room there, and follow it in vain.
             let may_leave = !is_stranded && !is_below_blocked_member(cluster, leaf);
             let is_pinned = |&instance: &usize| ledger.unit(instance).kind != UnitKind::Reserved;
             let is_open = |&node: &NodeId| {

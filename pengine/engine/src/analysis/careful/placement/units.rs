@@ -142,8 +142,8 @@ impl<'c> Builder<'c, '_, '_> {
         for (leaf, after) in set {
             let mut scores = Vec::from_iter(cluster.nodes.ids().map(|node| run.own_score(*leaf, node)));
             self.follow_others(*leaf, &mut scores);
-            // A part that can run nowhere is left to the scheduler, with all that need it. It comes to the same result, unless it has
-            // other primaries. Then the part needs a pin, or its preferences would move them in vain.
+            // A part that can run nowhere is left to the scheduler, with all that need it. The exception is one that follows a
+            // primary which the scheduler has put elsewhere. Without a pin, its preferences would move that primary in vain.
             let after: Option<Vec<usize>> = after.iter().map(|&first| indices[first]).collect();
             let after =
                 after.filter(|_| scores.iter().any(Option::is_some) || follows_other_primaries(run, *leaf, self.primaries));
@@ -364,8 +364,8 @@ impl<'c> Builder<'c, '_, '_> {
             let primaries = self.units_in(colocation.primary);
             for dependent in self.units_in(colocation.dependent) {
                 let unit = &mut self.fleet.units[dependent];
-                // A mere preference counts only if the scheduler has chosen the node for the primary on it. Without that primary, it
-                // would choose another node, and chase the next one.
+                // An optional colocation counts only for a resource that the scheduler has placed beside a primary. If it preempted
+                // that primary, the scheduler would send it after the next one.
                 let comes_for_primary = unit.kind == UnitKind::Reserved && colocation.primary_role == Some(Role::Promoted);
                 if colocation.score == Score::INFINITY || comes_for_primary {
                     for &primary in primaries.iter().filter(|&&primary| primary != dependent) {
