@@ -30,7 +30,7 @@ def steps(c):
     if not c.under_pacemaker:  # it has no incidents
         agent = "/usr/lib/ocf/resource.d/drill/Note"
         c.admin("n1", f"configure alert ops {agent} meta incidents=true incident-delay=2s to ops")
-    c.run("n1", "crm_attribute --name stop-all-resources --update true")
+    c.run("n1", "crm_attribute --name stop-all-resources --update true && crm_resource --wait")
     c.wait_running("cache")
     c.settle()
     c.run("n1", f"{HOLD} && crm_attribute --name stop-all-resources --delete")

@@ -105,7 +105,7 @@ class PesteredCluster(Cluster):
     def settle(self) -> None:
         """A drill's first monitors wait for the probes of the busy site, which the trace doesn't show."""
         super().settle()
-        self.wait(busy_site.is_at_rest, "the busy site does not come to rest", within=120)
+        self.wait(busy_site.is_at_rest, "the busy site does not come to rest", within=300)
 
     def may_fence(self, *nodes: str) -> None:
         self._before_trouble()
