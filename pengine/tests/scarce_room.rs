@@ -63,15 +63,33 @@ fn known_clusters_come_to_rest() {
     }
 }
 
-/// Optional colocations that compete for one node can make the scheduler itself loop, and the audit says so. That has to stay rare.
 #[test]
-fn random_clusters_end_alike_and_rarely_loop() {
+fn random_clusters_end_alike_and_come_to_rest() {
     let (count, first) = (sample::count("PENGINE_SCARCE", 200), sample::number_in("PENGINE_SEED").unwrap_or(0));
     let (file, mut looping) = (tempfile::NamedTempFile::new().unwrap(), Vec::new());
     for seed in first..first + count {
         std::fs::write(&file, random_cluster(seed)).unwrap();
         looping.extend((!comes_to_rest(file.path())).then_some(seed));
     }
-    println!("{} of {count} clusters loop in some scenario: {looping:?}", looping.len());
-    assert!(looping.len() as u64 <= 1 + count / 100, "{looping:?}");
+    assert_eq!(looping, [0; 0], "the clusters with these seeds loop in some scenario");
+}
+
+#[test]
+fn a_follower_without_room_names_the_node_that_it_needs() {
+    let config = "
+        node a utilization cpu=4 attributes master-db=100
+        node b utilization cpu=1 attributes master-db=50
+        node c utilization cpu=4 attributes master-db=10
+        property placement-strategy=balanced fencing-enabled=false
+        rsc_defaults resource-stickiness=1
+        primitive db ocf:x:database op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted utilization cpu=1
+        clone dbs db meta promotable=true
+        primitive web ocf:x:service op monitor interval=10s utilization cpu=2
+        colocation with-web inf: web dbs:Promoted
+        location no web -inf: a";
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, Vec::from_iter(config.lines().map(str::trim)).join("\n")).unwrap();
+    let output = Command::new(env!("CARGO_BIN_EXE_pengine")).args(["explain", "web"]).arg(file.path()).output().unwrap();
+    let text = String::from_utf8(output.stdout).unwrap();
+    assert!(text.contains("web has to run with db on") && !text.contains("No node has room"), "{text}");
 }

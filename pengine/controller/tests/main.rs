@@ -11,6 +11,7 @@ mod fleet;
 mod held_stops;
 mod jobs;
 mod lives;
+mod loops;
 mod members;
 mod remotes;
 mod same_as_xml;

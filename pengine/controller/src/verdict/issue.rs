@@ -1,5 +1,6 @@
 //! An issue of a cluster, as a value.
 
+use pengine::careful::KeptPlace;
 use pengine::fencing::UselessWatchdogs;
 use pengine::outcome::Override;
 use pengine::readiness::Unready;
@@ -271,6 +272,8 @@ pub enum IssueKind {
     },
     /// Replicas are missing, are unevenly spread, or can't go on with a planned change.
     Replicas(ReplicaIssue),
+    /// The cluster has ended a loop.
+    KeptPlace(KeptPlace),
     Cordoned {
         node: String,
     },
@@ -388,6 +391,7 @@ impl Issue {
             | Kind::FailedPromotion { resource, .. }
             | Kind::RefusedMigration { resource, .. }
             | Kind::Unmoved { resource, .. }
+            | Kind::KeptPlace(KeptPlace { resource, .. })
             | Kind::Replicas(ReplicaIssue { resource, .. })
             | Kind::Unready(Unready { resource, .. })
             | Kind::MissingTicket { resource } => resource,

@@ -52,6 +52,7 @@ impl Verdict {
             passed_over,
             refused,
             unmoved,
+            kept,
             replicas: of_replicas,
             without_ticket,
             ignores_quorum,
@@ -98,6 +99,10 @@ impl Verdict {
         }
         for (resource, node) in unmoved {
             issues.push(Issue::problem(IssueKind::Unmoved { resource: resource.clone(), node }, Remedy::Explain { resource }));
+        }
+        for place in kept {
+            let explain = Remedy::Explain { resource: place.resource.clone() };
+            issues.push(Issue::note(IssueKind::KeptPlace(place), explain));
         }
         for issue in of_replicas {
             let explain = Remedy::Explain { resource: issue.resource.clone() };

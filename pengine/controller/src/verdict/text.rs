@@ -199,6 +199,7 @@ impl fmt::Display for IssueKind {
                 format!("the live migration of {resource} to {} was refused, so it still runs on its source", list(targets))
             }
             Self::Replicas(issue) => issue.to_string(),
+            Self::KeptPlace(place) => place.to_string(),
             Self::Unready(Unready { resource, node, .. }) => format!("{node} can't run {resource}, so a failover to {node} would fail"),
             Self::Votes(trouble) => trouble.to_string(),
             Self::Cordoned { node } => format!("{node} is cordoned, so it gets no new resources"),

@@ -30,6 +30,10 @@ pub fn digest_of(parameters: &NameValues) -> String {
         let _ = write_attribute(&mut text, name, value);
     }
     text.push_str("/>\n");
+    digest_of_text(&text)
+}
+
+pub(crate) fn digest_of_text(text: &str) -> String {
     hexadecimal(md5::compute(text))
 }
 

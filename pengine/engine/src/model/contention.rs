@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use crate::cib::{ElementRef, PlacementStrategy, Score};
-use crate::model::{Cluster, Colocation, NodeId, ResourceId, Role, SchedulerState, amount};
+use crate::model::{Cluster, Colocation, NodeId, Resource, ResourceId, Role, SchedulerState, amount};
 
 /// How the name of the transient attribute begins that stores the placer's choice of a node. The primitive's id follows.
 pub const ASSIGNED: &str = "#assigned-";
 
-/// The scores of the primitives before colocations, capacities and the placer's choices count. A negative score stands for all that forbids a node.
+/// The scores of the primitives and clones before colocations, capacities and the placer's choices count. A negative score stands for all that forbids a node.
 #[derive(Debug)]
 pub struct OwnScores {
     nodes: usize,
@@ -25,9 +25,9 @@ impl OwnScores {
         }
         let nodes = cluster.nodes.len();
         let mut rows = vec![Score::MINUS_INFINITY; nodes * cluster.resources.len()];
-        for (id, _) in
-            cluster.resources.iter().filter(|(_, resource)| resource.is_primitive() && resource.next_role != Role::Stopped)
-        {
+        let has_row =
+            |resource: &Resource| (resource.is_primitive() || resource.is_clone()) && resource.next_role != Role::Stopped;
+        for (id, _) in cluster.resources.iter().filter(|(_, resource)| has_row(resource)) {
             cluster.allowed[id].iter().for_each(|(node, entry)| rows[id.index() * nodes + node.index()] = entry.score);
         }
         Some(Arc::new(Self { nodes, rows }))
@@ -146,6 +146,12 @@ impl<'c> SchedulerState<'c> {
         let states = states.filter(|state| state.attr("uname").is_some_and(|name| name.eq_ignore_ascii_case(&self[node].name)));
         let lists = states.flat_map(|state| state.children_named("lrm")).flat_map(ElementRef::children);
         lists.flat_map(ElementRef::children).find(|history| history.id() == Some(&self[leaf].xml_id))
+    }
+
+    /// The node on which a healthy primitive is kept in order to end a loop.
+    pub fn kept_node(&self, leaf: ResourceId) -> Option<NodeId> {
+        let kept = self.precautions.kept_places.get(&self[leaf].xml_id)?;
+        self.cluster.healthy_node(leaf).filter(|&node| kept.contains(&self[node].name))
     }
 
     /// The score of a primitive on a node that it could run on if it were alone.

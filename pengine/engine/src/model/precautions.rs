@@ -7,6 +7,9 @@ use super::Role;
 /// How the name of the transient attribute begins that stores a [`PlannedStart`] on its node. The primitive's id follows.
 pub const PLANNED_START: &str = "#planned-start-";
 
+/// How the name of the transient attribute begins that keeps a primitive on its node, to end a loop. The primitive's id follows.
+pub const KEPT: &str = "#kept-";
+
 /// The names of nodes, by primitive.
 pub type Places = BTreeMap<String, BTreeSet<String>>;
 
@@ -42,6 +45,10 @@ pub struct Precautions {
     pub next_primaries: Places,
     /// The nodes that win whatever their promotion scores, if they may be promoted at all, by clone.
     pub fixed_primaries: Places,
+    /// The nodes on which a healthy primitive has an infinite stickiness, because it would otherwise move back and forth.
+    pub kept_places: Places,
+    /// No primitive loses its present node for lack of room. Such a run only tells the placer what resources prefer, and is never carried out.
+    pub spares_present_nodes: bool,
     /// The primitives that are left alone, because a live migration was refused.
     pub unmovable: BTreeSet<String>,
     /// The nodes where a failed probe counts against that node alone.
@@ -116,6 +123,8 @@ pub enum PinReason {
     MakesRoom(String),
     /// It fits nowhere.
     NoRoom,
+    /// It has to run with another resource, and doesn't fit on the nodes of that.
+    NoRoomWith { other: String, nodes: Vec<String> },
     /// It waits there for room on this node.
     Detour(String),
     /// Somebody has asked to even out the load.

@@ -25,6 +25,8 @@ pub enum Cause {
     ShutdownLock,
     Location(LocationId),
     Stickiness,
+    /// The resource would otherwise move back and forth.
+    KeptPlace,
     MigrationThreshold,
     ExclusiveDiscovery,
     NestedRemote,

@@ -118,6 +118,11 @@ fn apply_stickiness(run: &mut SchedulerState<'_>, resource: ResourceId) {
     {
         add_score(run, resource, Some(node), stickiness, Cause::Stickiness);
     }
+    if let Some(node) = run.kept_node(resource)
+        && run.cluster.allowed[resource].score(node).is_some_and(|score| !score.is_negative())
+    {
+        add_score(run, resource, Some(node), Score::INFINITY, Cause::KeptPlace);
+    }
 }
 
 fn apply_thresholds_and_discovery(run: &mut SchedulerState<'_>) {

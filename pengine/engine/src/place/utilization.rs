@@ -86,7 +86,15 @@ pub(super) fn ban_full_nodes(run: &mut SchedulerState<'_>, resource: ResourceId)
     let table = &run.cluster.allowed[resource];
     let usable: Vec<NodeId> = table.iter().filter(|(node, entry)| is_usable(run, *node, entry)).map(|(node, _)| node).collect();
     let together = demand_together(run, resource);
-    if usable.iter().any(|&node| together.fits(run, node)) {
+    if run.precautions.spares_present_nodes
+        && let Some(home) = run.cluster.present_node(resource).filter(|home| usable.contains(home))
+    {
+        let others = Vec::from_iter(usable.into_iter().filter(|&node| node != home));
+        ban_unfit(run, resource, &others, &together);
+        return None;
+    }
+    // A primitive that is kept in place doesn't leave in order to find room for others (NODE-103).
+    if run.kept_node(resource).is_none() && usable.iter().any(|&node| together.fits(run, node)) {
         ban_unfit(run, resource, &usable, &together);
         return None;
     }
@@ -94,7 +102,7 @@ pub(super) fn ban_full_nodes(run: &mut SchedulerState<'_>, resource: ResourceId)
     let mut alone = Demand::default();
     alone.add(&run[resource].utilization);
     ban_unfit(run, resource, &usable, &alone);
-    greatest
+    greatest.filter(|_| run.kept_node(resource).is_none())
 }
 
 fn ban_unfit(run: &mut SchedulerState<'_>, resource: ResourceId, nodes: &[NodeId], demand: &Demand) {

@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::lists::listed;
 use crate::analysis::audit::Shortage;
-use crate::analysis::careful::{AvoidableLoss, Rebalance, Relocation};
+use crate::analysis::careful::{AvoidableLoss, KeptPlace, Rebalance, Relocation};
 use crate::analysis::utilization::Load;
 use crate::analysis::wanted::{ReplicaIssue, ReplicaTrouble};
 
@@ -50,6 +50,14 @@ impl fmt::Display for Rebalance {
             write!(out, " After {} the primaries are spread more evenly.", counted(switchovers.len(), "switchover"))?;
         }
         Ok(())
+    }
+}
+
+impl fmt::Display for KeptPlace {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { resource, node, is_primary } = self;
+        let role = if *is_primary { " promoted" } else { "" };
+        write!(out, "{resource} is kept{role} on {node}, because the cluster would otherwise move it back and forth without end")
     }
 }
 

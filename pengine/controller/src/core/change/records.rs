@@ -35,6 +35,7 @@ pub fn is_own_record(name: &str) -> bool {
         LOOP_REPAIRED,
         pengine::careful::ASSIGNED,
         pengine::careful::AWAITS_TRIAL,
+        pengine::careful::KEPT,
         pengine::careful::PLANNED_START,
         pengine::careful::SERVING_PRIMARY,
         pengine::readiness::CANNOT_RUN,

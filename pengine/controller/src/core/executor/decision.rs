@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use pengine::audit::records_against_loop;
 use pengine::careful::{AssignmentChange, Decision, Plan, PlanStep, Policy, Verb, decide};
 use pengine::cib::unheeded_options;
 use pengine::report::document::{NodeAction, PlannedAction};
@@ -69,7 +70,7 @@ impl Executor {
         mark_cold_starts(context);
         missing_sbd::record(context);
         self.compare_demoted_instances(context);
-        let (decision, changed) = self.ask_engine(context);
+        let (decision, changed) = self.decide_without_loop(context);
         let mut whole = without_harmful_steps(context, without_unfencing_cycles(decision.plan));
         context.counters.decisions += 1;
         self.manages_all = !decision.has_unmanaged_resources;
@@ -137,6 +138,22 @@ impl Executor {
         for AssignmentChange { node, name, value } in changes {
             set_transient_attribute(context, &node, &name, value.as_deref());
         }
+    }
+
+    /// Asks the engine. If its decision would go round in a loop, this keeps resources in place, and asks again (NODE-103).
+    fn decide_without_loop(&mut self, context: &mut Context) -> (Decision, Option<Cib>) {
+        let (decision, changed) = self.ask_engine(context);
+        let ended = Vec::from_iter(decision.assignments.iter().filter(|change| change.ends_kept_place()).cloned());
+        let may_loop = self.round_trips.are_repeated_by(&decision.plan) || !ended.is_empty() && !decision.plan.steps.is_empty();
+        if !may_loop {
+            return (decision, changed);
+        }
+        let records = records_against_loop(changed.as_ref().unwrap_or(context.document.cib()), &self.settings);
+        if records.is_empty() {
+            return (decision, changed);
+        }
+        self.store_assignments(context, [ended, records].concat(), false);
+        self.ask_engine(context)
     }
 
     /// The decision, and the document that it was made from if that has placeholders for unsupported resources.

@@ -2,6 +2,7 @@
 
 use super::monitors::Unnoticed;
 use super::premises::Premises;
+use crate::analysis::careful::KeptPlace;
 use crate::analysis::fencing::{FenceSetup, lacks_watchdog};
 use crate::analysis::membership::never_joined;
 use crate::analysis::readiness::Unready;
@@ -48,12 +49,14 @@ pub enum Caveat {
     Unready(Unready),
     /// Something is wrong with the votes.
     Votes(VoteTrouble),
+    /// Even without a failure, the cluster has to keep a resource in place.
+    KeptPlace(KeptPlace),
 }
 
 impl Caveat {
     /// Whether the verdict can't be believed without it.
     pub(crate) fn is_grave(&self) -> bool {
-        !matches!(self, Self::Unmonitored(_) | Self::Obstacles { .. } | Self::Leftovers(_))
+        !matches!(self, Self::Unmonitored(_) | Self::Obstacles { .. } | Self::Leftovers(_) | Self::KeptPlace(_))
     }
 }
 

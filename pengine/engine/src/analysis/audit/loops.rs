@@ -4,7 +4,10 @@ use std::collections::BTreeSet;
 
 use super::Premises;
 use super::course::{Events, Start};
+use super::environment::Environment;
+use super::{course, stability};
 use crate::analysis::attribute_sources::sources_of;
+use crate::analysis::careful::AssignmentChange;
 use crate::analysis::explain::{Change, Measure, Tool};
 use crate::cib::{Cib, ElementRef, names_in};
 use crate::model::Settings;
@@ -12,6 +15,17 @@ use crate::schedule::Snapshot;
 
 /// So many constraints are tried. Each needs several plans.
 const MOST_TRIALS: usize = 12;
+
+/// What a controller has to store to end the loop that its cluster is in (NODE-103). Nothing if there is no loop, or if keeping resources
+/// in place doesn't end it. This takes several whole plans.
+#[must_use]
+pub fn records_against_loop(cib: &Cib, settings: &Settings) -> Vec<AssignmentChange> {
+    let mut cib = cib.clone();
+    super::treat_heartbeat_scripts_as_lsb(&mut cib);
+    let (mut environment, _) = Environment::of(&cib, settings, &course::known_facts(&cib, &Events::default()));
+    environment.is_own = true;
+    stability::records_against_loop(&cib, settings, &environment)
+}
 
 /// Actions that a cluster repeats without end.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -4,6 +4,7 @@
 
 mod admission;
 mod agents;
+mod best_state;
 mod by_component;
 mod caveats;
 pub(crate) mod course;
@@ -40,6 +41,8 @@ pub use caveats::Caveat;
 use environment::{Environment, cluster_nodes};
 use failed_stops::{Aftermath, FailedStops};
 use faults::Faults;
+#[doc(hidden)]
+pub use loops::records_against_loop;
 use monitors::Unnoticed;
 pub use outcome::{AuditReport, Disturbance, Move, Reduction, ScenarioReport, SingleNode, SinglePoint};
 #[cfg(feature = "check")]
@@ -56,7 +59,7 @@ pub use survivors::Survivors;
 pub use verdict::{Cause, StuckPlan, Verdict, WeakPoint};
 
 pub use super::careful::AvoidableLoss;
-use crate::analysis::careful::{FleetPlanner, Policy};
+use crate::analysis::careful::{FleetPlanner, KeptPlace, Policy};
 use crate::analysis::fencing::FenceSetup;
 use crate::analysis::readiness::Unready;
 use crate::analysis::record::StatusSection;
@@ -189,6 +192,7 @@ impl Audit {
         assumptions.extend(network::unwatched_addresses(&cib, &cluster).map(Assumption::ClientNetworkWorks));
         let mut caveats = caveats::all(environment.fencing.as_ref(), &unnoticed);
         caveats.append(&mut environment.caveats);
+        caveats.extend(KeptPlace::in_cluster(&cluster).into_iter().map(Caveat::KeptPlace));
         cib.tree_mut().watch();
         let policy = if environment.is_own { Policy::Careful } else { Policy::Pacemaker };
         let may_divide = stable.end == End::Settled && stable.unfenced.is_empty() && !services.need_votes(&cluster);

@@ -48,6 +48,9 @@ pub struct ScenarioReport {
     pub moved: Vec<Move>,
     /// Services that move though their node isn't affected, or that restart though they haven't failed.
     pub disturbed: Vec<Disturbance>,
+    /// Services that go back and forth once, and that our controller then keeps in place. Under Pacemaker, that would never end.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub kept: Vec<String>,
 }
 
 /// A service that runs on fewer nodes.
@@ -122,6 +125,7 @@ impl ScenarioReport {
             reduced: Vec::new(),
             moved: Vec::new(),
             disturbed: Vec::new(),
+            kept: stable.kept.iter().cloned().collect(),
         };
         for service in before.running() {
             if !report.add(service, stable, before, after) {

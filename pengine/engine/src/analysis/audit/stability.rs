@@ -5,13 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashMap;
 
 use super::agents::Locks;
+use super::best_state::places_by_rank;
 use super::environment::Environment;
 use super::faults::failing_starts;
 use super::fenced_remotes;
 use super::pending;
 use super::scope::Scope;
 use super::services::{Services, leaves, service_of};
-use crate::analysis::careful::{AssignmentChange, ClusterRound, Policy, Round};
+use crate::analysis::careful::{AssignmentChange, ClusterRound, KeptPlace, Policy, Round};
 use crate::analysis::record::StatusSection;
 use crate::analysis::simulate::{Event, ExecutionOptions, ORIGIN, SimulateError, execute_in_waves};
 use crate::cib::{Cib, ElementId, ElementRef, parse_integer};
@@ -23,6 +24,8 @@ use crate::transition::{ActionWork, ExecutableAction};
 const MAX_ROUNDS: usize = 32;
 /// So many more are allowed in which agents change attributes. An ordered clone takes one for each instance.
 const MAX_INTERRUPTIONS: usize = 256;
+/// So many simulations may look for the places that end a loop.
+const MAX_TRIALS: usize = 12;
 
 /// How a series of transitions ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -64,6 +67,10 @@ pub(super) struct StableState {
     pub unfenced: BTreeSet<String>,
     /// Services whose live migrations needed each other's nodes.
     pub swapping: BTreeSet<String>,
+    /// The services that went back and forth, and are kept in place.
+    pub kept: BTreeSet<String>,
+    /// The states that it goes through, if it ends in a cycle.
+    pub cycle: Vec<Services>,
     pub locks: Locks,
     /// The remote nodes that were fenced and stay off, each with the starts of its connection, which fail from now on.
     pub remotes_off: BTreeMap<String, Vec<String>>,
@@ -73,7 +80,22 @@ impl StableState {
     /// The state before any transition.
     pub fn new(end: End) -> Self {
         let (stopped, started, demoted, migrated, connected, unfenced, swapping, locks, remotes_off) = Default::default();
-        Self { end, rounds: 0, stopped, started, demoted, migrated, connected, unfenced, swapping, locks, remotes_off }
+        let (kept, cycle) = Default::default();
+        Self {
+            end,
+            rounds: 0,
+            stopped,
+            started,
+            demoted,
+            migrated,
+            connected,
+            unfenced,
+            swapping,
+            kept,
+            cycle,
+            locks,
+            remotes_off,
+        }
     }
 
     /// Whether the cluster has done what repairs a failed service on its node.
@@ -164,6 +186,27 @@ pub(super) struct Conditions<'a> {
 }
 
 impl Conditions<'_> {
+    /// Ends the operations that are under way. Returns the state before the first transition.
+    fn finish_pending(
+        &self,
+        cib: &mut Cib,
+        settings: &Settings,
+        scope: &impl Scope,
+        observer: &mut impl Observer,
+    ) -> StableState {
+        let environment = self.environment;
+        let mut stable = StableState { locks: environment.locks.clone(), ..StableState::new(End::Unsettled) };
+        if environment.has_pending {
+            let cluster = scope.read(cib, settings).run.cluster;
+            observer.state(&cluster);
+            let events = pending::finish(cib, &cluster, self.real_now);
+            environment.agents.follow_locks(&cluster, &events, &mut stable.locks);
+            environment.agents.updates(&cluster, &events).write(cib, &cluster);
+            observer.events(&cluster, &events);
+        }
+        stable
+    }
+
     /// Carries out a transition, but for the fencing of some nodes and for what is held back. Returns its events, and whether agents have set
     /// attributes, and shared ones. None if it has changed nothing for the next plan.
     pub fn carry_out(
@@ -249,63 +292,129 @@ pub(super) fn run_observed<S: Scope>(
     failures: &[String],
     observer: &mut impl Observer,
 ) -> Result<(StableState, Services), S::Exceeded> {
-    let mut stable = StableState { locks: environment.locks.clone(), ..StableState::new(End::Unsettled) };
-    let mut done: Vec<(Services, Vec<String>)> = Vec::new();
-    let real_now = time_of_results(cib, settings, scope.configuration());
-    if environment.has_pending {
-        let cluster = scope.read(cib, settings).run.cluster;
-        observer.state(&cluster);
-        let events = pending::finish(cib, &cluster, real_now);
-        environment.agents.follow_locks(&cluster, &events, &mut stable.locks);
-        environment.agents.updates(&cluster, &events).write(cib, &cluster);
-        observer.events(&cluster, &events);
-    }
-    let (mut interruptions, mut idle_rounds) = (0, 0);
-    let conditions = Conditions { environment, failures, real_now };
-    while has_patience(done.len(), interruptions) {
-        stable.rounds = done.len();
-        environment.count_votes(cib);
-        let (services, (cluster, round)) = plan(cib, settings, scope, environment.is_own)?;
-        record_assignments(cib, &round.assignments);
-        observer.state(&cluster);
-        let targets = round.transition.actions().iter().filter_map(ExecutableAction::fence_target);
-        stable.unfenced =
-            targets.filter(|&node| !environment.can_fence(&cluster, node)).map(|node| cluster[node].name.clone()).collect();
-        let now = (services, progress_keys(&cluster, &round));
-        if now.1.is_empty() && Round::free_room([&round].into_iter()) && idle_rounds < MAX_ROUNDS {
-            idle_rounds += 1;
-            continue;
-        }
-        if now.1.is_empty() {
-            stable.end = End::Settled;
-            return Ok((stable, now.0));
-        }
-        if let Some(first) = done.iter().position(|before| *before == now) {
-            stable.end = End::Cycle { rounds: done.split_off(first).into_iter().map(|(_, actions)| actions).collect() };
-            return Ok((stable, now.0));
-        }
-        done.push(now);
-        match conditions.carry_out(cib, &cluster, round, |action| observer.holds_back(&cluster, action), &mut stable) {
-            Ok(None) => {
+    let conditions = Conditions { environment, failures, real_now: time_of_results(cib, settings, scope.configuration()) };
+    let mut stable = conditions.finish_pending(cib, settings, scope, observer);
+    let services = Simulation { settings, scope, conditions: &conditions, ends_loops: environment.is_own }.run(
+        cib,
+        &mut stable,
+        observer,
+    )?;
+    Ok((stable, services))
+}
+
+/// What a controller has to store to end the loop that a cluster is in. Nothing if there is no loop, or if no kept places end it.
+pub(super) fn records_against_loop(cib: &Cib, settings: &Settings, environment: &Environment) -> Vec<AssignmentChange> {
+    let (mut cib, scope) = (cib.clone(), &Configuration::read(cib, settings));
+    let conditions = &Conditions { environment, failures: &[], real_now: time_of_results(&cib, settings, scope) };
+    let stable = conditions.finish_pending(&mut cib, settings, scope, &mut ());
+    let places = Simulation { settings, scope, conditions, ends_loops: false }.places_to_keep(&cib, &stable);
+    KeptPlace::records(&places, &cib, settings)
+}
+
+/// Plans and carries out one transition after the other.
+struct Simulation<'a, S> {
+    settings: &'a Settings,
+    scope: &'a S,
+    conditions: &'a Conditions<'a>,
+    /// It keeps resources in place if they go back and forth, as our controller does.
+    ends_loops: bool,
+}
+
+impl<S: Scope> Simulation<'_, S> {
+    /// Returns where the services are at the end.
+    fn run(&self, cib: &mut Cib, stable: &mut StableState, observer: &mut impl Observer) -> Result<Services, S::Exceeded> {
+        let (settings, scope, environment) = (self.settings, self.scope, self.conditions.environment);
+        let mut done: Vec<(Services, Vec<String>)> = Vec::new();
+        // Each search for places to keep counts as an idle round. The transitions before a successful one show no loop.
+        let (mut interruptions, mut idle_rounds, mut since) = (0, 0, 0);
+        while has_patience(done.len() - since, interruptions) {
+            stable.rounds = done.len();
+            environment.count_votes(cib);
+            let (services, (cluster, round)) = plan(cib, settings, scope, environment.is_own)?;
+            record_assignments(cib, &round.assignments);
+            observer.state(&cluster);
+            let targets = round.transition.actions().iter().filter_map(ExecutableAction::fence_target);
+            stable.unfenced =
+                targets.filter(|&node| !environment.can_fence(&cluster, node)).map(|node| cluster[node].name.clone()).collect();
+            let now = (services, progress_keys(&cluster, &round));
+            if now.1.is_empty() && Round::free_room([&round].into_iter()) && idle_rounds < MAX_ROUNDS {
+                idle_rounds += 1;
+                continue;
+            }
+            if now.1.is_empty() {
                 stable.end = End::Settled;
-                return Ok((stable, done.pop().map(|(services, _)| services).unwrap_or_default()));
+                return Ok(now.0);
             }
-            Ok(Some((events, updates))) => {
-                forget_restart_digests(cib);
-                if updates.are_shared {
-                    scope.require_all()?;
+            let first_of_cycle = (since..done.len()).find(|&at| done[at] == now);
+            let may_loop = first_of_cycle.is_some() || round.assignments.iter().any(AssignmentChange::ends_kept_place);
+            if may_loop && self.ends_loops && idle_rounds < MAX_ROUNDS && self.end_loop(cib, stable)? {
+                (idle_rounds, since) = (idle_rounds + 1, done.len());
+                continue;
+            }
+            if let Some(first) = first_of_cycle {
+                let rounds;
+                (stable.cycle, rounds) = done.split_off(first).into_iter().unzip();
+                stable.end = End::Cycle { rounds };
+                return Ok(now.0);
+            }
+            done.push(now);
+            match self.conditions.carry_out(cib, &cluster, round, |action| observer.holds_back(&cluster, action), stable) {
+                Ok(None) => {
+                    stable.end = End::Settled;
+                    return Ok(done.pop().map(|(services, _)| services).unwrap_or_default());
                 }
-                interruptions += usize::from(updates.are_any);
-                observer.events(&cluster, &events);
-                stable.record(&cluster, events);
-            }
-            Err(error) => {
-                stable.end = End::Broken { problem: error.to_string() };
-                break;
+                Ok(Some((events, updates))) => {
+                    forget_restart_digests(cib);
+                    if updates.are_shared {
+                        scope.require_all()?;
+                    }
+                    interruptions += usize::from(updates.are_any);
+                    observer.events(&cluster, &events);
+                    stable.record(&cluster, events);
+                }
+                Err(error) => {
+                    stable.end = End::Broken { problem: error.to_string() };
+                    break;
+                }
             }
         }
+        Ok(plan(cib, settings, scope, environment.is_own)?.0)
     }
-    Ok((stable, plan(cib, settings, scope, environment.is_own)?.0))
+
+    /// Stores the places that end a loop. Returns whether there are any.
+    fn end_loop(&self, cib: &mut Cib, stable: &mut StableState) -> Result<bool, S::Exceeded> {
+        self.scope.require_all()?;
+        let Self { settings, conditions, .. } = *self;
+        let places =
+            Simulation { settings, scope: self.scope.configuration(), conditions, ends_loops: false }.places_to_keep(cib, stable);
+        record_assignments(cib, &KeptPlace::records(&places, cib, settings));
+        stable.kept.extend(places.iter().map(|place| place.resource.clone()));
+        Ok(!places.is_empty())
+    }
+}
+
+impl Simulation<'_, Configuration> {
+    /// The places with which the cluster comes to rest, if it doesn't without them. Each state of the loop is tried, the best first. If
+    /// other resources then go back and forth, they are kept, too.
+    fn places_to_keep(&self, cib: &Cib, stable: &StableState) -> BTreeSet<KeptPlace> {
+        let cluster = self.scope.read(cib, self.settings).run.cluster;
+        let mut candidates = vec![BTreeSet::new()];
+        for _ in 0..MAX_TRIALS {
+            let Some(places) = candidates.pop() else { break };
+            let (mut cib, mut trial) = (cib.clone(), StableState { end: End::Unsettled, ..stable.clone() });
+            let records = KeptPlace::records(&places, &cib, self.settings);
+            record_assignments(&mut cib, &records);
+            let Ok(_) = self.run(&mut cib, &mut trial, &mut ());
+            if trial.end == End::Settled {
+                return places;
+            }
+            for mut more in places_by_rank(&trial.cycle, &cluster).into_iter().rev() {
+                more.retain(|place| places.iter().all(|kept| kept.resource != place.resource));
+                candidates.extend((!more.is_empty()).then(|| &places | &more));
+            }
+        }
+        BTreeSet::new()
+    }
 }
 
 /// Stores the placer's choices, as a controller does.

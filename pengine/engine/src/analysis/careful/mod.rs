@@ -18,6 +18,7 @@ mod health_checks;
 pub(crate) mod held_primaries;
 mod held_stops;
 mod idle_remotes;
+mod kept_places;
 mod last_primaries;
 mod leftover_primaries;
 mod migrations;
@@ -40,6 +41,7 @@ pub use decision::{Decider, Decision, FenceReasons};
 pub use failed_promotions::{failed_promotions, lasting_failure, remembers_failed_promotion};
 pub(crate) use fencing_first::starts_of_group;
 pub use idle_remotes::Idleness;
+pub use kept_places::KeptPlace;
 pub use leftover_primaries::serving_primaries;
 pub use placement::rebalance::{REBALANCE, Rebalance, RebalanceError};
 pub use placement::{
@@ -54,7 +56,7 @@ pub use step::{AgentInput, FenceOrder, PlanStep, StepWork, Verb};
 
 use crate::analysis::record::OWN_ORIGIN;
 use crate::cib::{Cib, ElementRef};
-pub use crate::model::{ASSIGNED, AWAITS_TRIAL, MIN_AVAILABLE, PLANNED_START, SERVING_PRIMARY, SPREAD_MAX, SPREAD_OVER};
+pub use crate::model::{ASSIGNED, AWAITS_TRIAL, KEPT, MIN_AVAILABLE, PLANNED_START, SERVING_PRIMARY, SPREAD_MAX, SPREAD_OVER};
 use crate::model::{BanReason, PinReason, Precautions, SchedulerState, Settings, Task};
 use crate::schedule::{Schedule, Snapshot, schedule, schedule_stored};
 
@@ -122,22 +124,23 @@ impl<'c> Schedule<'c> {
         let prepared = self.prepared();
         let before = prepared.as_ref().unwrap_or(self);
         let Some(placed) = before.revised_by(None, &placer_and_later) else { return prepared };
-        if !placed.holds_primary_against_pins(before) {
+        if !placed.holds_primary_against_placer(before) {
             return Some(placed);
         }
         let held = before.again_with(before.run.precautions.clone().holding(placed.run.precautions.holds.clone()));
         held.revised_by(None, &placer_and_later).or(Some(held))
     }
 
-    /// Whether a primary was held only after the placer had its say. Its followers may then be pinned to a node that it never gets to.
-    fn holds_primary_against_pins(&self, before_placer: &Self) -> bool {
-        !self.run.precautions.pins.is_empty() && self.run.precautions.holds != before_placer.run.precautions.holds
+    /// Whether a primary was held only after the placer had its say. That has then placed its followers for a node that it never gets to.
+    fn holds_primary_against_placer(&self, before_placer: &Self) -> bool {
+        self.run.own_scores.is_some() && self.run.precautions.holds != before_placer.run.precautions.holds
     }
 
     /// The decision with the precautions that come before the placer. What can't move has to be known before anything is placed around it.
     fn prepared(&self) -> Option<Self> {
         let precautions = [
             Self::with_repeated_stops,
+            Self::with_kept_places,
             Self::with_planned_starts,
             Self::without_hopeless_waits,
             Self::with_contained_probes,
@@ -213,6 +216,7 @@ impl<'c> Schedule<'c> {
             || self.may_start_without_data()
             || migrations::is_any_diverted(cluster)
             || !planned_starts::stored(cluster).is_empty()
+            || kept_places::has_any(cluster)
             || cordon::is_broken(cluster)
             || self.needs_placer()
     }

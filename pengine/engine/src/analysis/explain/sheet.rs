@@ -90,6 +90,8 @@ pub enum CauseKind {
     Health,
     /// Its stickiness: it already runs there.
     Stickiness,
+    /// The cluster keeps it there, because it would otherwise move back and forth.
+    KeptPlace,
     /// It failed on the node as often as its `migration-threshold` allows.
     Failures,
     /// `resource-discovery` allows other nodes only.
@@ -164,6 +166,7 @@ fn kind_of(cause: Cause) -> CauseKind {
         Cause::ShutdownLock => CauseKind::ShutdownLock,
         Cause::Location(_) => CauseKind::Location,
         Cause::Stickiness => CauseKind::Stickiness,
+        Cause::KeptPlace => CauseKind::KeptPlace,
         Cause::MigrationThreshold => CauseKind::Failures,
         Cause::ExclusiveDiscovery => CauseKind::ExclusiveDiscovery,
         Cause::NestedRemote | Cause::Container(_) => CauseKind::NestedRemote,

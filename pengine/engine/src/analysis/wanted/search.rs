@@ -8,8 +8,8 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 use super::needs::{Need, Needs, switched_off};
 use super::progress::Progress;
 use super::{AwaitedPrimary, Circumstances, Hindrance, Restraint, Shortfall, Wanted};
-use crate::analysis::careful::Policy;
 use crate::analysis::careful::held_primaries::held_moves;
+use crate::analysis::careful::{KeptPlace, Policy};
 use crate::analysis::left_alone::LeftAlone;
 use crate::analysis::outcome::{is_disabled, needs_primary};
 use crate::analysis::readiness::Unready;
@@ -43,6 +43,8 @@ pub struct Assessment {
     pub refused: Vec<(String, BTreeSet<String>)>,
     /// The resources that stay where they are in spite of a move, each with the node of that move.
     pub unmoved: Vec<(String, String)>,
+    /// Where the cluster keeps resources in order to end a loop.
+    pub kept: Vec<KeptPlace>,
     /// The resources that need a ticket which this site lacks, or has in standby.
     pub without_ticket: BTreeSet<String>,
     /// What is wrong with the replicas of clones.
@@ -111,6 +113,7 @@ impl Assessment {
             unready: [Unready::relevant(&plain.run), Unready::after_failed_probes(&plain.run)].concat(),
             votes: VoteTrouble::of(plain.run.cib, &plain.run.cluster),
             unmoved: unmoved(&plan.run),
+            kept: KeptPlace::occupied(&plan.run),
             replicas: super::ReplicaIssue::all(&plan.run),
             without_ticket: without_ticket(&plain.run),
         }

@@ -1,6 +1,7 @@
 //! Turns a meta-attribute on or off for a resource with all its parts.
 
-use super::{Sets, is_resource, pairs_named};
+use super::{Sets, is_resource};
+use crate::cib::configured::resolved_pair;
 use crate::cib::{ElementId, ElementRef, Tree, is_true};
 
 /// A meta-attribute that is on by default, and that the parts of a resource inherit.
@@ -50,8 +51,7 @@ impl Switch {
     fn override_templates(&self, tree: &mut Tree, resource: ElementId, value: &str) {
         let resource = tree.get(resource);
         let differs = |template: ElementRef<'_>| {
-            pairs_named(template, "meta_attributes", self.name).next().is_some()
-                && self.is_off_in(template) != (value == self.off)
+            own_values(template, self.name).next().is_some() && self.is_off_in(template) != (value == self.off)
         };
         let users =
             resource.descendants().filter(|&part| crate::cib::ConfiguredResource::of(part).template().is_some_and(differs));
@@ -69,7 +69,7 @@ impl Switch {
 
     /// Whether an element's own meta-attributes turn it off.
     fn is_off_in(&self, owner: ElementRef<'_>) -> bool {
-        pairs_named(owner, "meta_attributes", self.name).filter_map(|pair| pair.attr("value")).any(self.means_off)
+        own_values(owner, self.name).any(self.means_off)
     }
 
     fn set(&self, tree: &mut Tree, resource: ElementId, value: Option<&str>) {
@@ -77,15 +77,44 @@ impl Switch {
     }
 }
 
+/// The values of a meta-attribute in an element's own sets, also those of pairs that are references.
+fn own_values<'t>(owner: ElementRef<'t>, name: &str) -> impl Iterator<Item = &'t str> {
+    let pairs = owner.children_named("meta_attributes").flat_map(|set| set.children_named("nvpair")).filter_map(resolved_pair);
+    pairs.filter(move |pair| pair.attr("name") == Some(name)).filter_map(|pair| pair.attr("value"))
+}
+
 /// Lets a member that leaves a stopped or unmanaged group or clone stay stopped or unmanaged.
 pub fn keep_switches(tree: &mut Tree, whole: ElementId, member: ElementId) {
     let maintenance: (&str, fn(&str) -> bool) = ("maintenance", is_true);
     for (name, holds_back) in [(TARGET_ROLE.name, TARGET_ROLE.means_off), (IS_MANAGED.name, IS_MANAGED.means_off), maintenance] {
         let around = std::iter::successors(Some(tree.get(whole)), |owner| owner.parent());
-        let pairs = around.flat_map(|owner| pairs_named(owner, "meta_attributes", name));
-        let value = pairs.filter_map(|pair| pair.attr("value")).find(|value| holds_back(value)).map(str::to_owned);
+        let value = around.flat_map(|owner| own_values(owner, name)).find(|value| holds_back(value)).map(str::to_owned);
         if let Some(value) = value {
             Sets::of(tree, member, "meta_attributes").set(name, Some(&value));
         }
+    }
+}
+
+#[cfg(test)]
+#[allow(clippy::unwrap_used)]
+mod tests {
+    use super::*;
+    use crate::cib::Cib;
+
+    #[test]
+    fn a_group_starts_with_a_member_that_is_stopped_by_a_reference() {
+        let primitive = |id: &str, pair: &str| {
+            format!("<primitive id='{id}'><meta_attributes id='{id}-meta'>{pair}</meta_attributes></primitive>")
+        };
+        let spare = primitive("spare", "<nvpair id='off' name='target-role' value='Stopped'/>");
+        let member = primitive("web", "<nvpair id-ref='off'/>");
+        let resources = format!("<resources>{spare}<group id='site'>{member}</group></resources>");
+        let mut cib = Cib::parse(format!("<cib validate-with='none'><configuration>{resources}</configuration></cib>")).unwrap();
+        let find = |cib: &Cib, id| cib.root().descendants().find(|at| at.id() == Some(id)).unwrap().element_id();
+        let [site, web, spare] = ["site", "web", "spare"].map(|id| find(&cib, id));
+        assert!(TARGET_ROLE.is_off_in(cib.element(web)));
+
+        TARGET_ROLE.turn_on(cib.tree_mut(), site);
+        assert_eq!([web, spare].map(|id| TARGET_ROLE.is_off_in(cib.element(id))), [false, true]);
     }
 }

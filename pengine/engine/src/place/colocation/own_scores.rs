@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use rustc_hash::FxHashMap;
 
 use crate::cib::Score;
-use crate::model::{Cluster, ColocationId, NodeId, NodeTable, ResourceId, SchedulerState};
+use crate::model::{ColocationId, NodeId, NodeTable, ResourceId, SchedulerState};
 use crate::place::colocation::attribute_view::{AttributeView, Value};
 use crate::place::colocation::effect::has_influence;
 use crate::place::location::concerns;
@@ -25,10 +25,10 @@ pub(super) fn own_scores(
     factor: f32,
 ) -> Vec<Score> {
     let colocation = &run[via];
-    let best = BestScores::of(run, source, via);
+    let best = BestScores::of(run, source, via, factor);
     let view = AttributeView::new(run, &colocation.attribute, target);
     let double_negative = factor < 0.0 && has_influence(run, colocation, colocation.primary);
-    let has_no_other = double_negative && has_one_choice(&run.cluster, colocation.dependent);
+    let has_no_other = double_negative && has_one_choice(run, colocation.dependent, factor);
     let stickiness = run[colocation.primary].stickiness.value();
     let added = |node: NodeId| {
         let score = best.get(view.value(node));
@@ -53,8 +53,10 @@ fn portion(factor: f32, score: Score) -> Score {
 }
 
 /// Returns whether the dependent can run on exactly one node (COLO-73.2).
-fn has_one_choice(cluster: &Cluster, dependent: ResourceId) -> bool {
-    cluster.allowed[dependent].iter().filter(|(_, entry)| !entry.score.is_negative()).count() == 1
+fn has_one_choice(run: &SchedulerState<'_>, dependent: ResourceId, factor: f32) -> bool {
+    let scores =
+        run.cluster.allowed[dependent].iter().map(|(node, entry)| without_pin(run, dependent, node, entry.score, factor));
+    scores.filter(|score| !score.is_negative()).count() == 1
 }
 
 /// The source's best score for each value of an attribute. Only available nodes count (COLO-75).
@@ -66,12 +68,12 @@ struct BestScores {
 }
 
 impl BestScores {
-    fn of(run: &SchedulerState<'_>, source: ResourceId, via: ColocationId) -> Self {
+    fn of(run: &SchedulerState<'_>, source: ResourceId, via: ColocationId, factor: f32) -> Self {
         let view = AttributeView::new(run, &run[via].attribute, source);
         let mut best = Self { by_node: vec![Score::MINUS_INFINITY; run.cluster.nodes.len()], ..Self::default() };
         for (node, entry) in table_for_merging(run, source, via).iter() {
             if run[node].is_available() {
-                best.put(view.value(node), entry.score);
+                best.put(view.value(node), without_pin(run, source, node, entry.score, factor));
             }
         }
         best
@@ -97,6 +99,18 @@ impl BestScores {
         };
         best.unwrap_or(Score::MINUS_INFINITY)
     }
+}
+
+/// Returns what a score of the source counts as. The ban of a pin says that there is no room, and is no preference. So it counts only for
+/// what the source must be with. Another resource would move for it, and return with the next decision that needs no placer (NODE-70).
+/// Only a source that gets no node at all loses its say.
+fn without_pin(run: &SchedulerState<'_>, source: ResourceId, node: NodeId, score: Score, factor: f32) -> Score {
+    if factor >= 1.0 || !score.is_negative() {
+        return score;
+    }
+    let pin = run.precautions.pins.get(&run[source].xml_id);
+    let is_pinned_away = pin.is_some_and(|pin| !pin.nodes.is_empty() && !pin.nodes.contains(&run[node].name));
+    is_pinned_away.then(|| run.own_score(source, node)).flatten().unwrap_or(score)
 }
 
 /// Returns the source's table. The location scores of a group are only in the table of its first member, so a later member that

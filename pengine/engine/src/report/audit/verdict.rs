@@ -124,6 +124,12 @@ impl Verdict {
             page.line(format_args!("If a resource belongs to one node on purpose, accept its loss: --accept-loss {list}"));
         }
         section(&mut page, "The cluster never becomes stable", &self.unrest(), |page, line| page.item(line));
+        section(
+            &mut page,
+            "Resources that move back and forth until pengined keeps them in place",
+            &self.ended_loops(),
+            |page, line| page.item(line),
+        );
         section(&mut page, "Resources that should stop but keep running", &self.stuck_plans, |page, plan| {
             self.write_causes(page, &scenario_text(&plan.scenario), &plan.causes);
         });
@@ -164,6 +170,12 @@ impl Verdict {
             (!others.is_empty()).then(|| format!("it also stays unstable in {}", counted(others.len(), "other scenario"))),
         );
         lines
+    }
+
+    fn ended_loops(&self) -> Vec<String> {
+        let scenarios = self.report.scenarios.iter().filter(|at| !at.kept.is_empty());
+        let lines = scenarios.map(|at| format!("{}: {}", scenario_text(&at.scenario), listed(&at.kept, "resources")));
+        shortened(lines.collect(), "scenarios")
     }
 
     fn write_summary(&self, page: &mut Page) {

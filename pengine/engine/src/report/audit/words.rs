@@ -89,6 +89,7 @@ impl Display for Caveat {
             ),
             Self::UntiedStorage(message) => f.write_str(message),
             Self::Unready(unready) => unready.fmt(f),
+            Self::KeptPlace(place) => place.fmt(f),
             Self::Votes(trouble) => write!(f, "{}. To fix this, {}", trouble.with_cause(), trouble.remedy()),
             Self::UnfitReplicas { resource, nodes } => {
                 write!(f, "{resource} can't take over on {}; 'pengine explain {resource}' says why", listed(nodes, "nodes"))

@@ -27,6 +27,7 @@ impl Observation {
             }
             Self::Avoidable(loss) => (loss.to_string(), Vec::new(), None),
             Self::Replicas { resource, pin } => (format!("{}.", pin_text(resource, pin)), Vec::new(), None),
+            Self::KeptPlace(place) => (format!("{place}."), Vec::new(), None),
             Self::ReplicaIssue(issue) => (format!("{issue}."), Vec::new(), None),
             Self::NoWatchdog => (format!("{}.", MISSING_WATCHDOG.meaning), Vec::new(), None),
             Self::WaitsForAll { absent, may_lack_two_node } => {
@@ -145,7 +146,7 @@ impl Observation {
                     .to_owned(),
                 "check that the nodes reach each other on corosync's ports (UDP 5405), and not by a loopback address".to_owned(),
             ],
-            Self::Avoidable(_) | Self::Replicas { .. } | Self::ReplicaIssue(_) | Self::Lever(_) => Vec::new(),
+            Self::Avoidable(_) | Self::Replicas { .. } | Self::KeptPlace(_) | Self::ReplicaIssue(_) | Self::Lever(_) => Vec::new(),
             Self::OnlyStorageFencing { .. } => {
                 vec!["reboot a fenced node by hand. For an automatic reboot, add sbd, a watchdog or a power device".to_owned()]
             }
@@ -255,6 +256,7 @@ impl serde::Serialize for Observation {
             Self::NoCoordinator => "no_coordinator",
             Self::Avoidable(_) => "avoidable_loss",
             Self::Replicas { .. } => "placed_replicas",
+            Self::KeptPlace(_) => "kept_place",
             Self::ReplicaIssue(_) => "replica_issue",
             Self::NoWatchdog => "no_watchdog",
             Self::WaitsForAll { .. } => "wait_for_all",

@@ -116,6 +116,9 @@ pub(super) fn pin_text(resource: &str, Pin { nodes, reason }: &Pin) -> String {
         }
         PinReason::MakesRoom(other) => format!("{resource} moves to {node} to make room for {other} (make-room=true)"),
         PinReason::NoRoom => format!("no node has room for {resource} beside the other resources"),
+        PinReason::NoRoomWith { other, nodes } => {
+            format!("{resource} has to run with {other} on {}, and can't be placed there", names_text(nodes))
+        }
         PinReason::Detour(goal) => {
             format!("{resource} migrates to {node} first, because it swaps places with a resource on {goal}")
         }
@@ -168,6 +171,7 @@ fn plain_text(cause: CauseKind) -> &'static str {
         CauseKind::Removed => "it was removed from the configuration",
         CauseKind::ShutdownLock => "it is locked to a node that was shut down (shutdown-lock)",
         CauseKind::Stickiness => "its resource-stickiness, because it already runs there",
+        CauseKind::KeptPlace => "the cluster keeps it there, because it would otherwise move back and forth",
         CauseKind::Failures => "its fail count there has reached migration-threshold",
         CauseKind::ExclusiveDiscovery => "resource-discovery allows other nodes only",
         CauseKind::NestedRemote => "remote nodes can't run fence devices or remote connections",

@@ -116,6 +116,7 @@ impl Schedule<'_> {
     pub fn assignment_changes(&self) -> Vec<AssignmentChange> {
         let mut changes = self.trial_changes();
         changes.extend(self.planned_start_changes());
+        changes.extend(self.ended_kept_places());
         changes.extend(leftover_primaries::ended_marks(&self.run));
         // An excerpt is a careful decision only if it changes no assignment.
         if !self.is_excerpt() {

@@ -115,7 +115,7 @@ pub(super) struct Home {
     pub is_outdated: bool,
     /// It needs more than it was granted.
     pub has_grown: bool,
-    /// The cluster can't take it away: it is unmanaged, or is migrating there.
+    /// The cluster can't take it away: it is unmanaged, is migrating there, or is kept there to end a loop.
     pub is_fixed: bool,
 }
 

@@ -2,7 +2,6 @@
 //!
 //! The preferences of such a unit can move a primary in the scheduler's own run. If the unit then gets no room on the node that it prefers,
 //! its pin takes that preference away, and the primary stays. The placer must not stop or move the unit for a switchover that never comes.
-//! A pin can also move a primary by itself, which the placer then has to prevent.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -97,27 +96,6 @@ fn misled_followers<'c>(fleet: &Fleet<'c>, run: &SchedulerState<'_>) -> Vec<&'c 
     found
 }
 
-/// The pinned primitives that merely prefer to be with a primary or apart from it, also through other resources.
-fn loose_followers<'c>(cluster: &'c Cluster, clone: ResourceId, placed: &SchedulerState<'_>) -> Vec<&'c str> {
-    let by_role = cluster[clone].with_this.iter().filter(|&&id| cluster[id].primary_role == Some(Role::Promoted));
-    let (mut open, mut seen, mut found) = (Vec::from_iter(by_role.map(|&id| (id, false))), BTreeSet::new(), Vec::new());
-    while let Some((id, was_loose)) = open.pop() {
-        let is_loose = was_loose || !cluster[id].score.is_mandatory();
-        if !seen.insert((id, is_loose)) {
-            continue;
-        }
-        for part in cluster.tree_of(cluster[id].dependent) {
-            open.extend(cluster[part].with_this.iter().map(|&next| (next, is_loose)));
-            let name = cluster[part].xml_id.as_str();
-            // A resource that gets no node has to lose its say.
-            if is_loose && placed.precautions.pins.get(name).is_some_and(|pin| !pin.nodes.is_empty()) {
-                found.push(name);
-            }
-        }
-    }
-    found
-}
-
 impl Schedule<'_> {
     /// The primaries that belong on other nodes than the placer has expected for a decision.
     pub(super) fn other_primaries(&self, fleet: &Fleet<'_>, placed: &Self) -> OtherPrimaries {
@@ -127,33 +105,6 @@ impl Schedule<'_> {
         }
         // The pins of the followers would only confirm what was expected. All others give the replicas their room back.
         unforeseen(fleet, &self.run, &placed.without_pins(&followers).run)
-    }
-
-    /// The clones whose primaries were drawn away by pins, each with the nodes that they would otherwise have.
-    ///
-    /// To the scheduler, a pin is a ban from other nodes. So a resource that merely prefers the primary, and has room only on another
-    /// node, draws the primary there. The scheduler's own run would move it back with the next decision, and so on for ever.
-    pub(super) fn drawn_primaries(&self, placed: &Self) -> Places {
-        let (run, cluster, mut found) = (&self.run, &self.run.cluster, OtherPrimaries::new());
-        for &clone in cluster.top.iter().filter(|&&top| cluster[top].promotable) {
-            let followers = loose_followers(cluster, clone, &placed.run);
-            if followers.is_empty() {
-                continue;
-            }
-            let (name, mut expected) =
-                (&cluster[clone].id, nodes_in_role(run, clone, Some(Role::Promoted), &OtherPrimaries::new()));
-            let primaries = cluster.leaves(clone).into_iter().filter(|&leaf| cluster[leaf].role == Role::Promoted);
-            expected.extend(primaries.filter_map(|leaf| cluster.healthy_node(leaf)));
-            let with_pins = promoted_in(&placed.run, name);
-            if with_pins.is_subset(&expected) {
-                continue;
-            }
-            let without_pins = promoted_in(&placed.without_pins(&followers).run, name);
-            if !without_pins.is_empty() && without_pins != with_pins {
-                found.insert(clone, without_pins);
-            }
-        }
-        by_name(cluster, &found)
     }
 
     fn without_pins(&self, resources: &[&str]) -> Self {

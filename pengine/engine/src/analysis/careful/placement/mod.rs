@@ -45,7 +45,7 @@ pub use preemption::PREEMPTION;
 pub(super) use rolling::has_monitor;
 pub use slow_starts::UnawaitedStart;
 
-use crate::model::{ActionId, ActionKey, Cluster, NodeId, Places, ResourceId, Role, Task};
+use crate::model::{ActionId, ActionKey, Cluster, NodeId, Places, Precautions, ResourceId, Role, Task};
 use crate::schedule::Schedule;
 
 /// The move of a healthy resource.
@@ -89,6 +89,7 @@ impl Schedule<'_> {
                 || resource.assigned.is_some_and(|node| !assignments::is_granted(cluster, leaf, node))
         };
         rebalance::requests(cluster).next().is_some()
+            || run.precautions.spares_present_nodes
             || cluster.resources.ids().any(|id| cluster.competes(id) && is_unsettled(id))
             || modelling::has_stranded_part(run)
     }
@@ -117,10 +118,10 @@ impl Schedule<'_> {
             return None;
         }
         let mut fleet = Fleet::of(&self.run);
-        let placed = self.placed_without_futile_moves(&mut fleet)?;
-        if let Some(steadied) = self.placed_around(self.drawn_primaries(&placed)) {
-            return Some(steadied);
+        if !self.run.precautions.spares_present_nodes && modelling::is_misleading(&self.run, &fleet) {
+            return self.again_with(Precautions { spares_present_nodes: true, ..self.run.precautions.clone() }).placed();
         }
+        let placed = self.placed_without_futile_moves(&mut fleet)?;
         let primaries = self.other_primaries(&fleet, &placed);
         if primaries.is_empty() {
             return Some(placed);

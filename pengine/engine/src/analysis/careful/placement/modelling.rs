@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use petgraph::unionfind::UnionFind;
 
+use super::fleet::{Fleet, UnitKind};
 use crate::cib::Score;
 use crate::model::{Cluster, Colocation, NodeId, ResourceId, SchedulerState};
 
@@ -42,20 +43,28 @@ pub(super) fn has_stranded_part(run: &SchedulerState<'_>) -> bool {
 }
 
 /// The node where a primitive that the scheduler places will be. The scheduler's own run may have taken it off its node only for a
-/// resource that the placer puts elsewhere, so it keeps that node unless it prefers the other one. That also holds for one that has
-/// failed, or its restart would depend on what else is waiting for room.
+/// resource that the placer puts elsewhere, so it keeps its room there. It can still move to a node with free room. That also holds for one
+/// that has failed, or its restart would depend on what else is waiting for room.
 pub(super) fn foreseen_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Option<NodeId> {
     let assigned = run[leaf].assigned;
     let is_displaced = |&home: &NodeId| {
-        let own = run.score_if_available(leaf, home);
         run[leaf].managed
-            && own.is_some()
+            && run.score_if_available(leaf, home).is_some()
             && (run[home].is_available() || has_displaced_launcher(run, home))
             && run.cluster.migration_target(leaf).is_none()
             && run.cluster.allowed[leaf].score(home).is_none_or(Score::is_negative)
-            && assigned.and_then(|node| run.own_score(leaf, node)) <= own
     };
     run.cluster.present_node(leaf).filter(is_displaced).or(assigned)
+}
+
+/// Whether a run has given away the room of a primitive whose place the placer takes from that run: one that the scheduler places, or a
+/// replica whose role others follow. The run then doesn't tell where that one and its followers belong.
+pub(super) fn is_misleading(run: &SchedulerState<'_>, fleet: &Fleet<'_>) -> bool {
+    let cluster = &run.cluster;
+    let reserved = fleet.units.iter().filter(|unit| unit.kind == UnitKind::Reserved).map(|unit| unit.parts[0].leaf);
+    let by_role = cluster.colocations.iter().map(|(_, at)| at).filter(|at| at.primary_role.is_some());
+    let mut leaves = reserved.chain(by_role.flat_map(|at| cluster.leaves(at.primary)));
+    cluster.counts_capacities() && leaves.any(|leaf| foreseen_node(run, leaf) != cluster[leaf].assigned)
 }
 
 fn has_displaced_launcher(run: &SchedulerState<'_>, guest: NodeId) -> bool {

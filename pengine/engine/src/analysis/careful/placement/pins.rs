@@ -11,7 +11,7 @@ use crate::model::{Cluster, NodeId, Pin, PinReason, Precautions, ResourceId, Rol
 
 /// The precautions of a run, with all that the placer adds.
 pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Precautions {
-    let mut precautions = run.precautions.clone();
+    let mut precautions = Precautions { spares_present_nodes: false, ..run.precautions.clone() };
     rolling::hold_replicas(ledger, run, &mut precautions);
     rolling::hold_for_promotions(ledger, &mut precautions);
     slow_starts::pass_over_starting_replicas(run, &mut precautions);
@@ -98,22 +98,14 @@ fn limit_others(ledger: &Ledger<'_>, precautions: &mut Precautions) {
                 .pins
                 .insert(cluster[leaf].xml_id.clone(), Pin { nodes: names(cluster, [target]), reason: PinReason::Migrating });
         } else if cluster[leaf].managed && cluster.bundle_of(leaf).is_none() {
-            // The scheduler settles the conflicts among its own resources. But it can overcommit a node with resources that prefer to be
-            // together, so one whose reservation has failed may take only what is free.
-            let has_failed = ledger.of_unit(at).any(|instance| ledger.node(instance).is_none());
-            // The same limit applies to one that the scheduler's own run would move, but that keeps its node. Otherwise the scheduler
-            // could choose a node that turns out to be full, and stop it.
-            let takes_only_free_room = has_failed || ledger.nodes_of(at).any(|node| cluster[leaf].assigned != Some(node));
             // Without a reservation, it must not drag a healthy resource off its node. That would return with the next decision.
             let is_stranded = ledger.nodes_of(at).next().is_none() && follows_staying_resource(cluster, leaf);
             // One that can't stop must not get another node either. Others would make room there, and follow it in vain.
             let may_leave = !is_stranded && !is_below_blocked_member(cluster, leaf);
-            let is_pinned = |&instance: &usize| ledger.unit(instance).kind != UnitKind::Reserved;
+            // The scheduler keeps its own resources apart. But it would give away the room of one that it places later, or can't stop.
+            let is_pinned = |instance: usize| ledger.unit(instance).kind != UnitKind::Reserved;
             let is_open = |&node: &NodeId| {
-                let others = Vec::from_iter(ledger.guests(node).filter(|guest| !takes_only_free_room && !is_pinned(guest)));
-                may_leave
-                    && ledger.has_room(&unit.parts[0].needs, node, &others)
-                    && !ledger.rivals(at, node).any(|rival| is_pinned(&rival))
+                may_leave && ledger.has_room(&unit.parts[0].needs, node, &[]) && !ledger.rivals(at, node).any(is_pinned)
             };
             open.entry(&cluster[leaf].xml_id).or_default().extend(cluster.nodes.ids().filter(is_open).chain(ledger.nodes_of(at)));
         }
@@ -160,7 +152,8 @@ pub(super) fn are_met(precautions: &Precautions, run: &SchedulerState<'_>) -> bo
     };
     // A reservation may keep a primitive on the node that the run has taken from it.
     let is_as_foreseen = |leaf: ResourceId| !cluster.competes(leaf) || foreseen_node(run, leaf) == cluster[leaf].assigned;
-    precautions.held_replicas.is_empty()
+    !run.precautions.spares_present_nodes
+        && precautions.held_replicas.is_empty()
         && precautions.bans == run.precautions.bans
         && run.history.outdated.keys().all(|&leaf| !precautions.awaited_trials.contains_key(&cluster[leaf].xml_id))
         && precautions.instance_counts.is_empty()
@@ -189,6 +182,10 @@ fn reason(ledger: &Ledger<'_>, at: usize) -> PinReason {
     }
     let attribute = || unit.spread.map(|spread| ledger.fleet.partitions[spread.partition].attribute.to_owned());
     if let Some(waiting) = ledger.of_unit(at).find(|&instance| ledger.node(instance).is_none()) {
+        if let Some(&(followed, _)) = unit.followed.first().filter(|_| unit.kind == UnitKind::Single) {
+            let nodes = names(ledger.fleet.cluster, unit.followed.iter().map(|&(_, node)| node));
+            return PinReason::NoRoomWith { other: ledger.fleet.name(followed).to_owned(), nodes };
+        }
         let mut free = ledger
             .fleet
             .nodes

@@ -286,6 +286,7 @@ impl<'c> Builder<'c, '_, '_> {
                 home.is_primary |= resource.role == Role::Promoted && !is_leftover;
                 home.is_outdated |= self.run.history.outdated.contains_key(&leaf);
                 home.is_fixed |= !resource.managed || resource.blocked;
+                home.is_fixed |= self.run.kept_node(leaf) == Some(node) && unit.score(node, &[]).is_some();
             }
         }
         home.is_healthy &= home.is_active;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::super::context::ExplainContext;
 use super::{Chain, Fact, FailureNote, Lever, NodeEvent, Suspicion};
 use crate::agent::{Failed, RISKY_BIND_MOUNT, Reading, is_risky_bind_mount, is_state_attribute, state_reading};
-use crate::analysis::careful::{AvoidableLoss, Policy, is_of_pengined};
+use crate::analysis::careful::{AvoidableLoss, KeptPlace, Policy, is_of_pengined};
 use crate::analysis::fencing::{callers, lacks_watchdog};
 use crate::analysis::membership::{has_no_coordinator, never_joined, twin_of};
 use crate::analysis::readiness::Unready;
@@ -26,6 +26,8 @@ pub(crate) enum Observation {
     Avoidable(AvoidableLoss),
     /// The placer has chosen the nodes of a clone.
     Replicas { resource: String, pin: Pin },
+    /// The cluster has ended a loop.
+    KeptPlace(KeptPlace),
     /// Replicas are missing, or wait for their minimum.
     ReplicaIssue(ReplicaIssue),
     /// The configuration relies on a watchdog that isn't there.
@@ -99,6 +101,9 @@ impl ExplainContext<'_, '_> {
             BTreeSet::from_iter(cluster.leaves(cluster.top_of(resource)).into_iter().map(|leaf| &cluster[leaf].xml_id));
         let unready = Unready::relevant(self.run).into_iter().filter(|unready| together.contains(&unready.resource));
         found.extend(unready.map(Observation::Unready));
+        // A resource that is down may lack the room that a kept one takes.
+        let is_concerned = |place: &KeptPlace| together.contains(&place.resource) || !cluster.is_active(resource);
+        found.extend(KeptPlace::occupied(self.run).into_iter().filter(is_concerned).map(Observation::KeptPlace));
         found.extend(self.levers(resource, chains).into_iter().map(Observation::Lever));
         let down = Vec::from_iter(
             cluster.leaves(resource).into_iter().filter(|&leaf| cluster[leaf].assigned.is_none()).map(|leaf| &cluster[leaf].id),

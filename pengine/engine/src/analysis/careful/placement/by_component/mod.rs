@@ -39,7 +39,7 @@ use smol_str::SmolStr;
 
 use super::fleet::{Amounts, Fleet, Partition};
 use super::{placer, primaries, rebalance};
-use crate::analysis::careful::{Decision, FenceReasons, PlanStep, Policy};
+use crate::analysis::careful::{Decision, FenceReasons, PlanStep, Policy, kept_places};
 use crate::cib::Cib;
 use crate::model::{Cluster, NodeId, Settings};
 use crate::schedule::is_divisible;
@@ -376,6 +376,7 @@ fn treats_components_apart(cluster: &Cluster) -> bool {
         && options.priority_fencing_delay_ms == 0
         && is_divisible(cluster, &[])
         && rebalance::requests(cluster).next().is_none()
+        && !kept_places::has_any(cluster)
 }
 
 /// A clone must find more nodes than it has instances, or it would take itself for one that runs everywhere. None if it needs all nodes.

@@ -8,6 +8,7 @@ use smol_str::SmolStr;
 
 use super::super::fleet::{Amounts, Fleet, UnitKind};
 use super::super::ledger::Ledger;
+use super::super::modelling::is_misleading;
 use super::FleetPlanner;
 use super::choices::Choice;
 use super::hosts::has_same_state;
@@ -17,7 +18,7 @@ use super::probe_waits::ProbeWaits;
 use super::triage::{HealthyPrimitive, healthy_primitives};
 use crate::analysis::careful::{ClusterRound, Decision, Policy, Round, Verb};
 use crate::cib::Score;
-use crate::model::{NodeId, ResourceId, SchedulerState, is_usable};
+use crate::model::{Cluster, NodeId, ResourceId, SchedulerState, is_usable};
 use crate::schedule::{Schedule, unsettled};
 
 /// The decision for some components.
@@ -56,21 +57,18 @@ impl Prepared<'_> {
         if self.planner.policy() == Policy::Pacemaker {
             return self.part(self.schedule, Vec::new());
         }
-        let ledger = self.ledger(choices)?;
+        let ledger = self.ledger(choices).filter(|_| !is_misleading(&self.schedule.run, self.fleet))?;
         let placed = self.schedule.carry_out(&ledger);
         let blocked = placed.as_ref().unwrap_or(self.schedule).blocked_units(&ledger);
         let others = free.map(|free| self.needs_of_others(&ledger, free));
         let placed = self.schedule.with_promotions_first(placed.as_ref().unwrap_or(self.schedule), ledger).or(placed);
         // The units have to be placed again for these primaries, and the planner keeps only one model of each component.
-        let has_other_primaries = |placed: &Schedule<'_>| {
-            !self.schedule.drawn_primaries(placed).is_empty() || !self.schedule.other_primaries(self.fleet, placed).is_empty()
-        };
-        if placed.as_ref().is_some_and(has_other_primaries) {
+        if placed.as_ref().is_some_and(|placed| !self.schedule.other_primaries(self.fleet, placed).is_empty()) {
             return None;
         }
         let revised = self.schedule.revised_by(placed, &[Schedule::with_held_stops]);
         let mut schedule = match revised {
-            Some(revised) if revised.holds_primary_against_pins(self.schedule) => return None,
+            Some(revised) if revised.holds_primary_against_placer(self.schedule) => return None,
             Some(revised) => revised,
             None if self.schedule.may_have_waits() => self.schedule.again_with(self.schedule.run.precautions.clone()),
             None => return self.part(self.schedule, blocked),
@@ -149,6 +147,9 @@ impl Prepared<'_> {
         let is_settled = decision.assignments.is_empty()
             && !(decision.is_provisional || has_waiting_instances || has_agent_calls)
             && unsettled(schedule).all(is_gone);
+        if !is_settled && weighs_preferences_about_clone(cluster) {
+            return None;
+        }
         Some(Part {
             is_settled,
             probe_waits: ProbeWaits::of(schedule, self.excerpt, &self.planner.index.hosts),
@@ -162,6 +163,16 @@ impl Prepared<'_> {
             round,
         })
     }
+}
+
+/// Whether an optional colocation bears on a clone, in a component that needs room. The scheduler and the placer weigh that differently,
+/// and a whole plan asks the placer only if some resource of the cluster needs it.
+fn weighs_preferences_about_clone(cluster: &Cluster) -> bool {
+    let colocations = || cluster.colocations.iter().map(|(_, colocation)| colocation);
+    colocations().any(|at| !at.score.is_mandatory())
+        && colocations().any(|at| cluster[cluster.top_of(at.primary)].is_clone())
+        && cluster.counts_capacities()
+        && cluster.resources.ids().any(|leaf| cluster.competes(leaf))
 }
 
 /// Whether the scheduler has made a choice of its own that the loads or the room of the nodes may have decided.

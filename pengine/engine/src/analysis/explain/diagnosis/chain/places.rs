@@ -179,7 +179,7 @@ impl ExplainContext<'_, '_> {
                 leads.ask(Question::State(resource))
             }
             Cause::Instances if cluster[resource].active_on.contains(&node) => leads.fallbacks.push(obstacle()),
-            Cause::Instances | Cause::Node | Cause::BundleNode | Cause::Stickiness | Cause::Promotion => {}
+            Cause::Instances | Cause::Node | Cause::BundleNode | Cause::Stickiness | Cause::KeptPlace | Cause::Promotion => {}
         }
     }
 

@@ -1,0 +1,63 @@
+//! Resources that would move back and forth without end (NODE-103).
+
+use pengine::config::{Config, secs};
+use pengine_controller::{Change, Controller, Event};
+use pengine_test_world::{NODES, NOTHING, World};
+
+/// The scheduler wants `site` on a, where it has no room. Without stickiness, it then takes b and c in turn.
+const RESTLESS: &str = "
+node a attributes master-disk=10 utilization cpu=4
+node b attributes master-disk=10 utilization cpu=4
+node c attributes master-disk=10 utilization cpu=5
+property placement-strategy=minimal fencing-enabled=false
+primitive disk ocf:my:database op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted
+clone disks disk meta promotable=true
+primitive mail ocf:my:service op monitor interval=10s utilization cpu=2
+primitive web ocf:my:service op monitor interval=10s utilization cpu=2
+primitive address ocf:my:service op monitor interval=10s utilization cpu=1
+primitive server ocf:my:service op monitor interval=10s utilization cpu=2
+group site address server
+order after-site Mandatory: disks:promote site:start
+colocation with-mail 500: mail site
+colocation with-web inf: web disks:Promoted
+";
+
+fn at_rest() -> World {
+    let mut world = World::new(&Config::from_crm(RESTLESS).unwrap());
+    let work = world.after(Event::members(NODES, true));
+    assert_eq!(work.iter().filter(|step| step.starts_with("stop address")).count(), 2, "{work:#?}");
+    world
+}
+
+fn kept(world: &World) -> Vec<String> {
+    let notes = world.cluster.status().notes.into_iter().map(|note| note.to_string());
+    notes.filter(|note| note.contains("back and forth")).collect()
+}
+
+#[test]
+fn a_loop_ends_after_one_round_and_the_status_says_so() {
+    let mut world = at_rest();
+    assert!(kept(&world).iter().any(|note| note.contains("address is kept on b")), "{:?}", kept(&world));
+    assert_eq!(world.cluster.status().problems, []);
+    world.cluster = Controller::restore(&world.cluster.save(), world.now).unwrap();
+    assert_eq!(world.run_for(secs(2000)), NOTHING);
+    assert_eq!(world.machines.nodes_of("server"), ["b"]);
+}
+
+#[test]
+fn another_change_does_not_begin_the_loop_again() {
+    let mut world = at_rest();
+    assert_eq!(world.change(Change::attribute("c", "rack", Some("7"))), NOTHING);
+    assert_eq!(kept(&world).len(), 2);
+}
+
+#[test]
+fn a_kept_resource_still_recovers_and_obeys() {
+    let mut world = at_rest();
+    world.machines.crash("server", "b");
+    world.run_for(secs(60));
+    assert_eq!(world.machines.nodes_of("server").len(), 1);
+    world.change(Change::move_to("site", "c"));
+    assert_eq!(world.machines.nodes_of("server"), ["c"]);
+    assert_eq!(kept(&world), [""; 0]);
+}
