@@ -1,0 +1,56 @@
+"""A service that is kept in place recovers from failures.
+
+Situation: site is kept in place to end a loop. Then its server crashes and can't start there again. Later, the fail
+count is cleared.
+Right result: site moves to another node, and still runs after the cleanup.
+Rules: NODE-103.
+"""
+
+NOT_UNDER_PACEMAKER = "it has no placer, and ends no loop"
+SECONDS = 60
+CANNOT_BEAR = {"busy-site": "the loop depends on how many services each node has"}
+CONFIG = """
+node 1: n1 attributes master-db=10 utilization cpu=4
+node 2: n2 attributes master-db=10 utilization cpu=4
+node 3: n3 attributes master-db=10 utilization cpu=5
+primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
+location power-home power inf: n1
+property placement-strategy=minimal cluster-recheck-interval=2s
+rsc_defaults resource-stickiness=0
+primitive db ocf:drill:Trace op monitor interval=3s role=Promoted op monitor interval=4s role=Unpromoted
+clone dbs db meta promotable=true
+primitive mail ocf:drill:Trace op monitor interval=5s utilization cpu=2
+primitive web ocf:drill:Trace op monitor interval=5s utilization cpu=2
+primitive address ocf:drill:Trace op monitor interval=5s utilization cpu=1
+primitive server ocf:drill:Trace op monitor interval=5s utilization cpu=2
+group site address server
+order after-site Mandatory: dbs:promote site:start
+colocation with-mail 500: mail site
+colocation with-web inf: web dbs:Promoted
+"""
+
+
+def kept_node(c):
+    """Wait until the loop has ended, and return the node of site."""
+    c.wait(lambda: "address is kept on" in c.ask("n1", "pengine status").output, "the loop does not end")
+    c.settle()
+    c.mark()
+    (home,) = c.where("server")
+    return home
+
+
+def steps(c):
+    c.start(db="n1 n2 n3")
+    home = kept_node(c)
+    c.make_fail(home, "server", "start")
+    c.crash(home, "server")
+    c.wait(lambda: c.where("server") not in ([], [home]), "server does not leave the node where it can't start", 30)
+    c.settle()
+    c.expect(c.where("address") == c.where("server"), "the group is split")
+    status = c.ask("n1", "pengine status").output
+    c.expect(f"server is kept on {home}" not in status, f"the status is: {status}")
+
+    c.make_work(home, "server", "start")
+    c.admin("n1", "resource cleanup server")
+    c.settle()
+    c.expect(c.where("server"), "server is down after the cleanup")

@@ -1,0 +1,39 @@
+"""A loop ends although other things change.
+
+Situation: site would take n2 and n3 in turn with each decision. Somebody sets an unrelated transient attribute
+six times.
+Right result: site moves at most three times.
+Rules: NODE-103.
+"""
+
+NOT_UNDER_PACEMAKER = "it has no placer, and ends no loop"
+SECONDS = 60
+CANNOT_BEAR = {"busy-site": "the loop depends on how many services each node has"}
+CONFIG = """
+node 1: n1 attributes master-db=10 utilization cpu=4
+node 2: n2 attributes master-db=10 utilization cpu=4
+node 3: n3 attributes master-db=10 utilization cpu=5
+primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
+location power-home power inf: n1
+property placement-strategy=minimal
+rsc_defaults resource-stickiness=0
+primitive db ocf:drill:Trace op monitor interval=3s role=Promoted op monitor interval=4s role=Unpromoted
+clone dbs db meta promotable=true
+primitive mail ocf:drill:Trace op monitor interval=5s utilization cpu=2
+primitive web ocf:drill:Trace op monitor interval=5s utilization cpu=2
+primitive address ocf:drill:Trace op monitor interval=5s utilization cpu=1
+primitive server ocf:drill:Trace op monitor interval=5s utilization cpu=2
+group site address server
+order after-site Mandatory: dbs:promote site:start
+colocation with-mail 500: mail site
+colocation with-web inf: web dbs:Promoted
+"""
+
+
+def steps(c):
+    c.start(db="n1 n2 n3")
+    for rack in range(6):
+        c.run("n1", f"attrd_updater --name rack --update {rack}")
+        c.watch(3)
+    moves = c.seen("n. address stop done")
+    c.expect(len(moves) <= 3, f"site moves {len(moves)} times")
