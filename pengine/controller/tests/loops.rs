@@ -25,7 +25,7 @@ colocation with-web inf: web disks:Promoted
 fn at_rest() -> World {
     let mut world = World::new(&Config::from_crm(RESTLESS).unwrap());
     let work = world.after(Event::members(NODES, true));
-    assert_eq!(work.iter().filter(|step| step.starts_with("stop address")).count(), 2, "{work:#?}");
+    assert_eq!(work.iter().filter(|step| step.starts_with("stop address")).count(), 0, "{work:#?}");
     world
 }
 
@@ -35,7 +35,7 @@ fn kept(world: &World) -> Vec<String> {
 }
 
 #[test]
-fn a_loop_ends_after_one_round_and_the_status_says_so() {
+fn a_loop_does_not_begin_and_the_status_says_so() {
     let mut world = at_rest();
     assert!(kept(&world).iter().any(|note| note.contains("address is kept on b")), "{:?}", kept(&world));
     assert_eq!(world.cluster.status().problems, []);
@@ -45,10 +45,11 @@ fn a_loop_ends_after_one_round_and_the_status_says_so() {
 }
 
 #[test]
-fn another_change_does_not_begin_the_loop_again() {
+fn other_changes_do_not_begin_the_loop() {
     let mut world = at_rest();
     assert_eq!(world.change(Change::attribute("c", "rack", Some("7"))), NOTHING);
-    assert_eq!(kept(&world).len(), 2);
+    assert_eq!(world.change(Change::maintenance("b", true)), NOTHING);
+    assert_eq!(world.change(Change::maintenance("b", false)), NOTHING);
 }
 
 #[test]

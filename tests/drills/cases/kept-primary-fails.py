@@ -5,39 +5,33 @@ Right result: the replica is promoted, and web runs again.
 Rules: NODE-103.
 """
 
-NODES = 4
 NOT_UNDER_PACEMAKER = "it has no placer, and ends no loop"
 SECONDS = 60
 CANNOT_BEAR = {"busy-site": "the loop depends on how many services each node has"}
 CONFIG = """
-node 1: n1 attributes master-db=10 utilization cpu=2
-node 2: n2 attributes master-db=10 utilization cpu=5
-node 3: n3 attributes master-db=10 utilization cpu=4
-node 4: n4 attributes master-db=10 utilization cpu=5
-primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3 n4"
-property placement-strategy=minimal cluster-recheck-interval=2s
+node 1: n1 attributes master-db=10 utilization cpu=5
+node 2: n2 attributes master-db=10 utilization cpu=4
+node 3: n3 attributes master-db=10 utilization cpu=5
+property placement-strategy=balanced make-room=true cluster-recheck-interval=2s
 rsc_defaults resource-stickiness=1
-primitive db ocf:drill:Trace op monitor interval=3s role=Promoted op monitor interval=4s role=Unpromoted \
-    utilization cpu=2
-clone dbs db meta promotable=true clone-max=2
-primitive mail ocf:drill:Trace op monitor interval=3s utilization cpu=1
-primitive web ocf:drill:Trace op monitor interval=3s utilization cpu=1 meta priority=4
-primitive address ocf:drill:Trace op monitor interval=3s utilization cpu=3
-primitive server ocf:drill:Trace op monitor interval=3s utilization cpu=3 meta priority=3
+primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
+primitive db ocf:drill:Trace op monitor interval=3s role=Promoted op monitor interval=4s role=Unpromoted
+clone dbs db meta promotable=true
+primitive mail ocf:drill:Trace op monitor interval=3s utilization cpu=1 meta priority=6
+primitive web ocf:drill:Trace op monitor interval=3s utilization cpu=3
+primitive address ocf:drill:Trace op monitor interval=3s utilization cpu=2 meta priority=7
+primitive server ocf:drill:Trace op monitor interval=3s utilization cpu=3
 group site address server
-colocation with-site inf: site dbs:Promoted
+colocation with-mail -500: mail dbs:Promoted
 colocation with-web 500: web dbs:Promoted
 order after-web Mandatory: dbs:promote web:start
-colocation with-mail -500: mail dbs:Promoted
-location place-site site 50: n3
-location place-mail mail -inf: n4
-location place-web web 200: n2
+location place-mail mail -inf: n2
 """
 
 
 def kept_primary(c):
     """Begin the loop, wait until it has ended, and return the nodes of the primary and of the replica."""
-    c.admin("n1", "node standby n3")
+    c.admin("n1", "node standby n2")
     c.wait(lambda: "db is kept promoted" in c.ask("n1", "pengine status").output, "the loop does not end")
     c.settle()
     primary = c.seen("(?P<part>n.) db promote done")[-1]

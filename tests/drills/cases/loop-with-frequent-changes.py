@@ -1,8 +1,8 @@
 """A loop ends although other things change.
 
-Situation: site would take n2 and n3 in turn with each decision. Somebody sets an unrelated transient attribute
+Situation: site would take n2 and n3 in turn with each decision. Somebody sets an unrelated attribute
 six times.
-Right result: site moves at most three times.
+Right result: site stays where it is.
 Rules: NODE-103.
 """
 
@@ -33,7 +33,7 @@ colocation with-web inf: web dbs:Promoted
 def steps(c):
     c.start(db="n1 n2 n3")
     for rack in range(6):
-        c.run("n1", f"attrd_updater --name rack --update {rack}")
+        c.admin("n1", f"node attribute set n3 rack={rack}")
         c.watch(3)
     moves = c.seen("n. address stop done")
-    c.expect(len(moves) <= 3, f"site moves {len(moves)} times")
+    c.expect(not moves, f"site moves {len(moves)} times")

@@ -57,7 +57,10 @@ impl fmt::Display for KeptPlace {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { resource, node, is_primary } = self;
         let role = if *is_primary { " promoted" } else { "" };
-        write!(out, "{resource} is kept{role} on {node}, because the cluster would otherwise move it back and forth without end")
+        write!(
+            out,
+            "{resource} is kept{role} on {node}, because the cluster has found that it would move back and forth without end"
+        )
     }
 }
 

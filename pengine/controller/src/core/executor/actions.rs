@@ -89,9 +89,6 @@ impl Executor {
         if success || step.fencing().is_none() {
             self.backoff.step_ended(step, context.now.monotonic_ms);
         }
-        if success {
-            self.round_trips.step_succeeded(step);
-        }
         let key = ActionKey { transition: context.transition_key(place.transition), action: step.id };
         self.transitions.end_action(place, success);
         if success {

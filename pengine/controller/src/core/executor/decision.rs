@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use pengine::audit::records_against_loop;
-use pengine::careful::{AssignmentChange, Decision, Plan, PlanStep, Policy, Verb, decide};
+use pengine::careful::{AssignmentChange, Decision, KEPT, Plan, PlanStep, Policy, Verb, decide};
 use pengine::cib::unheeded_options;
 use pengine::report::document::{NodeAction, PlannedAction};
 use pengine::{Cib, Diagnostic, Schedule, Severity};
@@ -143,16 +143,16 @@ impl Executor {
     /// Asks the engine. If its decision would go round in a loop, this keeps resources in place, and asks again (NODE-103).
     fn decide_without_loop(&mut self, context: &mut Context) -> (Decision, Option<Cib>) {
         let (decision, changed) = self.ask_engine(context);
-        let ended = Vec::from_iter(decision.assignments.iter().filter(|change| change.ends_kept_place()).cloned());
-        let may_loop = self.round_trips.are_repeated_by(&decision.plan) || !ended.is_empty() && !decision.plan.steps.is_empty();
-        if !may_loop {
+        if !decision.may_loop {
             return (decision, changed);
         }
         let records = records_against_loop(changed.as_ref().unwrap_or(context.document.cib()), &self.settings);
         if records.is_empty() {
             return (decision, changed);
         }
-        self.store_assignments(context, [ended, records].concat(), false);
+        // The decision may have given up earlier places.
+        let ended = decision.assignments.into_iter().filter(|change| change.name.starts_with(KEPT));
+        self.store_assignments(context, ended.chain(records).collect(), false);
         self.ask_engine(context)
     }
 

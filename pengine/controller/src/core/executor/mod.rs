@@ -16,7 +16,6 @@ mod overtaken_notifications;
 mod refusals;
 pub(super) mod removed_order;
 mod results;
-mod round_trips;
 mod runner;
 mod running_parameters;
 mod shutdown;
@@ -43,7 +42,6 @@ use super::shared::TransitionKey;
 use super::{ClusterOption, Operation, Work, WorkerReport, base_name};
 use backoff::Backoff;
 use decision_timer::DecisionTimer;
-use round_trips::RoundTrips;
 use runner::TransitionRunner;
 pub(super) use transitions::ActionPlace;
 use transitions::Transitions;
@@ -69,8 +67,6 @@ pub(super) struct Executor {
     has_full_batch: bool,
     timer: DecisionTimer,
     backoff: Backoff,
-    #[serde(default)]
-    round_trips: RoundTrips,
     /// The transitions that still owe notifications, but have no runner: those of earlier terms, and those with late ones.
     inherited: BTreeSet<TransitionKey>,
     /// The last configuration that demoted instances were compared with.
@@ -144,7 +140,6 @@ impl Executor {
             has_full_batch: false,
             timer: DecisionTimer::new(context.now),
             backoff: Backoff::default(),
-            round_trips: RoundTrips::default(),
             inherited: context.shared.notifications.transitions(),
             compared_configuration: None,
             inherited_restarts: BTreeSet::new(),
@@ -159,10 +154,7 @@ impl Executor {
             ExecutorInput::Halt => self.transitions.halt("the daemon is shutting down"),
             ExecutorInput::DecideAfter { delay_ms, cause } => self.timer.request(context.now, delay_ms, &cause),
             ExecutorInput::DecideNotBefore(moment_ms) => self.timer.wait_until(moment_ms),
-            ExecutorInput::ForgetRepetitions => {
-                self.backoff.reset();
-                self.round_trips = RoundTrips::default();
-            }
+            ExecutorInput::ForgetRepetitions => self.backoff.reset(),
             ExecutorInput::Report(report) => {
                 let demotion = report.source.operation().filter(|operation| operation.action == "demote");
                 if let Some((known, demotion)) = self.demoted.as_mut().zip(demotion) {

@@ -13,7 +13,6 @@ use super::last_primaries::note_promotion;
 use super::migrations::{forget_finished_migrations, note_arrival};
 use super::notifications::note_success;
 use super::refusals::note_refusal;
-use super::round_trips::RoundTrips;
 use super::{ActionPlace, Executor, due_restarts};
 use crate::core::attributes::{set_transient_attribute, transient_attribute};
 use crate::core::context::Context;
@@ -266,7 +265,6 @@ impl Executor {
             return context.publish(Happening::Succeeded { key, node, took_ms: result.exec_ms });
         }
         context.counters.failed += 1;
-        self.round_trips = RoundTrips::default();
         self.backoff.operation_failed(&operation.resource, &operation.node, operation.interval_ms > 0, context.now.monotonic_ms);
         let reason = recording::reason_of(result);
         context.publish(Happening::Failed { key, node, exit_status: result.exit_status, reason });

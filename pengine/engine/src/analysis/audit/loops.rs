@@ -16,7 +16,7 @@ use crate::schedule::Snapshot;
 /// So many constraints are tried. Each needs several plans.
 const MOST_TRIALS: usize = 12;
 
-/// What a controller has to store to end the loop that its cluster is in (NODE-103). Nothing if there is no loop, or if keeping resources
+/// What a controller has to store so that its cluster doesn't go round in a loop (NODE-103). Nothing if there is no loop, or if keeping resources
 /// in place doesn't end it. This takes several whole plans.
 #[must_use]
 pub fn records_against_loop(cib: &Cib, settings: &Settings) -> Vec<AssignmentChange> {

@@ -48,7 +48,7 @@ pub struct ScenarioReport {
     pub moved: Vec<Move>,
     /// Services that move though their node isn't affected, or that restart though they haven't failed.
     pub disturbed: Vec<Disturbance>,
-    /// Services that go back and forth once, and that our controller then keeps in place. Under Pacemaker, that would never end.
+    /// Services that our controller keeps in place, because they would go back and forth.
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
     pub kept: Vec<String>,
 }

@@ -67,7 +67,7 @@ pub(super) struct StableState {
     pub unfenced: BTreeSet<String>,
     /// Services whose live migrations needed each other's nodes.
     pub swapping: BTreeSet<String>,
-    /// The services that went back and forth, and are kept in place.
+    /// The services that would go back and forth, and are kept in place.
     pub kept: BTreeSet<String>,
     /// The states that it goes through, if it ends in a cycle.
     pub cycle: Vec<Services>,
@@ -302,7 +302,7 @@ pub(super) fn run_observed<S: Scope>(
     Ok((stable, services))
 }
 
-/// What a controller has to store to end the loop that a cluster is in. Nothing if there is no loop, or if no kept places end it.
+/// What a controller has to store so that a cluster doesn't go round in a loop. Nothing if there is no loop, or if no kept places end it.
 pub(super) fn records_against_loop(cib: &Cib, settings: &Settings, environment: &Environment) -> Vec<AssignmentChange> {
     let (mut cib, scope) = (cib.clone(), &Configuration::read(cib, settings));
     let conditions = &Conditions { environment, failures: &[], real_now: time_of_results(&cib, settings, scope) };
@@ -316,7 +316,7 @@ struct Simulation<'a, S> {
     settings: &'a Settings,
     scope: &'a S,
     conditions: &'a Conditions<'a>,
-    /// It keeps resources in place if they go back and forth, as our controller does.
+    /// It keeps resources in place if they would go back and forth, as our controller does.
     ends_loops: bool,
 }
 
@@ -325,9 +325,10 @@ impl<S: Scope> Simulation<'_, S> {
     fn run(&self, cib: &mut Cib, stable: &mut StableState, observer: &mut impl Observer) -> Result<Services, S::Exceeded> {
         let (settings, scope, environment) = (self.settings, self.scope, self.conditions.environment);
         let mut done: Vec<(Services, Vec<String>)> = Vec::new();
-        // Each search for places to keep counts as an idle round. The transitions before a successful one show no loop.
-        let (mut interruptions, mut idle_rounds, mut since) = (0, 0, 0);
-        while has_patience(done.len() - since, interruptions) {
+        let (mut interruptions, mut idle_rounds) = (0, 0);
+        // As in a controller, the plan after a search for places to keep is carried out. The transitions before it show no loop.
+        let (mut has_searched, mut since) = (false, 0);
+        while has_patience(done.len(), interruptions) {
             stable.rounds = done.len();
             environment.count_votes(cib);
             let (services, (cluster, round)) = plan(cib, settings, scope, environment.is_own)?;
@@ -345,13 +346,12 @@ impl<S: Scope> Simulation<'_, S> {
                 stable.end = End::Settled;
                 return Ok(now.0);
             }
-            let first_of_cycle = (since..done.len()).find(|&at| done[at] == now);
-            let may_loop = first_of_cycle.is_some() || round.assignments.iter().any(AssignmentChange::ends_kept_place);
-            if may_loop && self.ends_loops && idle_rounds < MAX_ROUNDS && self.end_loop(cib, stable)? {
-                (idle_rounds, since) = (idle_rounds + 1, done.len());
+            if round.may_loop && self.ends_loops && !has_searched && self.end_loop(cib, stable)? {
+                (has_searched, since) = (true, done.len());
                 continue;
             }
-            if let Some(first) = first_of_cycle {
+            has_searched = false;
+            if let Some(first) = (since..done.len()).find(|&at| done[at] == now) {
                 let rounds;
                 (stable.cycle, rounds) = done.split_off(first).into_iter().unzip();
                 stable.end = End::Cycle { rounds };
@@ -384,7 +384,8 @@ impl<S: Scope> Simulation<'_, S> {
     /// Stores the places that end a loop. Returns whether there are any.
     fn end_loop(&self, cib: &mut Cib, stable: &mut StableState) -> Result<bool, S::Exceeded> {
         self.scope.require_all()?;
-        let Self { settings, conditions, .. } = *self;
+        // A controller doesn't know which operations will fail.
+        let (settings, conditions) = (self.settings, &Conditions { failures: &[], ..*self.conditions });
         let places =
             Simulation { settings, scope: self.scope.configuration(), conditions, ends_loops: false }.places_to_keep(cib, stable);
         record_assignments(cib, &KeptPlace::records(&places, cib, settings));

@@ -27,6 +27,8 @@ pub struct Decision {
     pub has_unmanaged_resources: bool,
     /// Another decision has to follow its transition.
     pub is_provisional: bool,
+    /// It may be a step of a loop, which only a simulation can tell. Plans by component leave all such steps to whole plans.
+    pub may_loop: bool,
     /// It carries out a part of a rebalance.
     pub is_rebalancing: bool,
     /// What to store before the plan is carried out.
@@ -53,6 +55,7 @@ impl Decision {
             has_removed_resources: schedule.has_removed_resources(),
             has_unmanaged_resources: schedule.has_unmanaged_resources(),
             is_provisional: schedule.is_provisional(),
+            may_loop: schedule.may_loop(),
             is_rebalancing: schedule.is_rebalancing(),
             assignments: schedule.assignment_changes(),
             database_primaries: schedule.database_primaries(),

@@ -1,7 +1,7 @@
 //! Keeps healthy resources where they are if the cluster would otherwise move them back and forth for ever (NODE-103).
 //!
 //! A simulation finds such a loop (`audit/best_state.rs`), and the controller stores the places as transient attributes. They only add an
-//! infinite stickiness, and keep a primary in its role. So they never cause an action, and never override a mandatory constraint.
+//! infinite stickiness, and keep a primary in its role. So they never override a mandatory constraint.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,6 +10,7 @@ use crate::actions::digest::digest_of_text;
 use crate::cib::{Cib, Score};
 use crate::model::{Cluster, KEPT, Places, Precautions, ResourceId, Role, SchedulerState, Settings};
 use crate::place::promotion_score::agent_score;
+use crate::read::history::matching::base_name;
 use crate::schedule::{Schedule, schedule_stored};
 
 /// The first word of the attribute's value. The digest of the [`circumstances`] follows.
@@ -52,21 +53,16 @@ impl KeptPlace {
 
     /// What makes the cluster keep these places for as long as the circumstances in this document last.
     pub(crate) fn records(places: &BTreeSet<Self>, cib: &Cib, settings: &Settings) -> Vec<AssignmentChange> {
-        let digest = circumstances(&schedule_stored(cib, settings).run);
+        if places.is_empty() {
+            return Vec::new();
+        }
+        let digest = circumstances(&schedule_stored(cib, settings).run, places);
         let record = |Self { resource, node, is_primary }: &Self| AssignmentChange {
             node: node.clone(),
             name: format!("{KEPT}{resource}"),
             value: Some(format!("{}{digest}", if *is_primary { PRIMARY } else { OTHER })),
         };
         places.iter().map(record).collect()
-    }
-}
-
-impl AssignmentChange {
-    /// Whether it gives up a place that was kept. The loop may then begin again.
-    #[must_use]
-    pub fn ends_kept_place(&self) -> bool {
-        self.value.is_none() && self.name.starts_with(KEPT)
     }
 }
 
@@ -85,14 +81,18 @@ pub(super) fn has_any(cluster: &Cluster) -> bool {
 }
 
 /// A digest of all that can give a resource a real reason to move: the configuration, the nodes, the failures, and the results of rules.
-/// It must not depend on where the resources are, because that changes during a loop.
-fn circumstances(run: &SchedulerState<'_>) -> String {
+/// It must not depend on what changes during the loop: the nodes of the resources, and the promotion scores of those that are kept.
+fn circumstances(run: &SchedulerState<'_>, kept: &BTreeSet<KeptPlace>) -> String {
     let cluster = &run.cluster;
     let version = ["admin_epoch", "epoch"].map(|name| run.cib.root().attr(name).unwrap_or_default());
     let mut facts = BTreeSet::from([format!("version {}, quorum {}", version.join("."), cluster.has_quorum)]);
+    let compared = BTreeSet::from_iter(cluster.colocations.iter().map(|(_, colocation)| colocation.attribute.as_str()));
+    let is_other_score =
+        |name: &str| name.strip_prefix("master-").is_some_and(|id| kept.iter().all(|place| place.resource != base_name(id)));
+    let counts = |name: &str| name.starts_with("fail-count-") || compared.contains(name) || is_other_score(name);
     for (id, node) in cluster.nodes.iter().filter(|(_, node)| node.is_available()) {
-        let failures = node.attributes.iter().filter(|(name, _)| name.starts_with("fail-count-"));
-        facts.extend(failures.map(|(name, count)| format!("{name} {count} on {}", node.name)));
+        let attributes = node.attributes.iter().filter(|(name, _)| counts(name));
+        facts.extend(attributes.map(|(name, value)| format!("{name} {value} on {}", node.name)));
         facts.insert(format!("node {} {}", node.name, super::is_cordoned(cluster, id)));
     }
     for (_, location) in cluster.locations.iter().filter(|(_, location)| location.precaution.is_none()) {
@@ -115,10 +115,29 @@ fn is_outscored(run: &SchedulerState<'_>, primary: ResourceId) -> bool {
 }
 
 impl Schedule<'_> {
+    /// Whether the placer and the scheduler both have a say about some resources: those with optional colocations, or with roles in them.
+    /// Only then can the next decision undo what this one does.
+    pub(super) fn may_be_undone(&self) -> bool {
+        let mut colocations = self.run.cluster.colocations.iter().map(|(_, colocation)| colocation);
+        self.run.own_scores.is_some()
+            && colocations.any(|at| !at.score.is_mandatory() || at.primary_role.is_some() || at.dependent_role.is_some())
+    }
+
+    /// Whether this careful decision may be a step of a loop. Each loop takes a healthy primitive from a place that it could keep.
+    pub(super) fn may_loop(&self) -> bool {
+        let (run, cluster) = (&self.run, &self.run.cluster);
+        let leaves_freely = |leaf: ResourceId| {
+            let Some(node) = cluster.healthy_node(leaf).filter(|&node| run.own_score(leaf, node).is_some()) else { return false };
+            let is_demoted = cluster[leaf].role == Role::Promoted && cluster[leaf].next_role != Role::Promoted;
+            cluster[leaf].is_primitive() && cluster[leaf].managed && (cluster[leaf].assigned != Some(node) || is_demoted)
+        };
+        self.may_be_undone() && cluster.resources.ids().any(leaves_freely)
+    }
+
     /// The decision that keeps the stored places. None if there are none, or if anything has changed since they were stored.
     pub(super) fn with_kept_places(&self) -> Option<Self> {
         let (run, cluster) = (&self.run, &self.run.cluster);
-        let digest = has_any(cluster).then(|| circumstances(run))?;
+        let digest = has_any(cluster).then(|| circumstances(run, &stored(cluster).map(|(place, _)| place).collect()))?;
         let (mut kept_places, mut fixed_primaries) = (Places::new(), Places::new());
         for (place, stored_digest) in stored(cluster) {
             let primary = place.occupant(cluster).filter(|_| place.is_primary);

@@ -185,7 +185,7 @@ impl<'c> Schedule<'c> {
     #[doc(hidden)]
     #[must_use]
     pub fn is_provisional(&self) -> bool {
-        self.takes_first_step() || self.may_help_waiting_instances()
+        self.takes_first_step() || self.may_help_waiting_instances() || self.may_be_undone() && self.has_agent_calls()
     }
 
     fn takes_first_step(&self) -> bool {

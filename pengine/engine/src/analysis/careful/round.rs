@@ -19,6 +19,8 @@ pub(crate) struct Round {
     pub swapping: BTreeSet<ResourceId>,
     pub assignments: Vec<AssignmentChange>,
     pub has_waiting_instances: bool,
+    /// See [`Decision::may_loop`](super::Decision::may_loop).
+    pub may_loop: bool,
 }
 
 /// A round with that state.
@@ -44,7 +46,15 @@ impl Round {
             unfencing.extend(values.filter_map(|(name, value)| Some((action.node?, name, value))));
         }
         let (swapping, has_waiting_instances) = (planned.selection.swapping.clone(), is_own && planned.has_waiting_instances());
-        Self { transition, left_out, unfencing, swapping, assignments: Vec::new(), has_waiting_instances }
+        Self {
+            transition,
+            left_out,
+            unfencing,
+            swapping,
+            assignments: Vec::new(),
+            has_waiting_instances,
+            may_loop: is_own && planned.may_loop(),
+        }
     }
 
     /// Whether the rounds of one decision free room for an instance that waits. A controller then decides again, even without any action.

@@ -25,10 +25,13 @@ pub(super) fn own_scores(
     factor: f32,
 ) -> Vec<Score> {
     let colocation = &run[via];
-    let best = BestScores::of(run, source, via, factor);
+    // The lack of room for a resource that doesn't run is no reason to overrule an agent's promotion scores.
+    let is_idle_follower = run[target].promotable && !run.precautions.pins.is_empty() && !run.cluster.is_active(source);
+    let heeds_pin = factor >= 1.0 && !is_idle_follower;
+    let best = BestScores::of(run, source, via, heeds_pin);
     let view = AttributeView::new(run, &colocation.attribute, target);
     let double_negative = factor < 0.0 && has_influence(run, colocation, colocation.primary);
-    let has_no_other = double_negative && has_one_choice(run, colocation.dependent, factor);
+    let has_no_other = double_negative && has_one_choice(run, colocation.dependent);
     let stickiness = run[colocation.primary].stickiness.value();
     let added = |node: NodeId| {
         let score = best.get(view.value(node));
@@ -53,9 +56,8 @@ fn portion(factor: f32, score: Score) -> Score {
 }
 
 /// Returns whether the dependent can run on exactly one node (COLO-73.2).
-fn has_one_choice(run: &SchedulerState<'_>, dependent: ResourceId, factor: f32) -> bool {
-    let scores =
-        run.cluster.allowed[dependent].iter().map(|(node, entry)| without_pin(run, dependent, node, entry.score, factor));
+fn has_one_choice(run: &SchedulerState<'_>, dependent: ResourceId) -> bool {
+    let scores = run.cluster.allowed[dependent].iter().map(|(node, entry)| without_pin(run, dependent, node, entry.score));
     scores.filter(|score| !score.is_negative()).count() == 1
 }
 
@@ -68,12 +70,12 @@ struct BestScores {
 }
 
 impl BestScores {
-    fn of(run: &SchedulerState<'_>, source: ResourceId, via: ColocationId, factor: f32) -> Self {
+    fn of(run: &SchedulerState<'_>, source: ResourceId, via: ColocationId, heeds_pin: bool) -> Self {
         let view = AttributeView::new(run, &run[via].attribute, source);
         let mut best = Self { by_node: vec![Score::MINUS_INFINITY; run.cluster.nodes.len()], ..Self::default() };
         for (node, entry) in table_for_merging(run, source, via).iter() {
             if run[node].is_available() {
-                best.put(view.value(node), without_pin(run, source, node, entry.score, factor));
+                best.put(view.value(node), if heeds_pin { entry.score } else { without_pin(run, source, node, entry.score) });
             }
         }
         best
@@ -101,11 +103,11 @@ impl BestScores {
     }
 }
 
-/// Returns what a score of the source counts as. The ban of a pin says that there is no room, and is no preference. So it counts only for
+/// Returns a score of the source without the ban of its pin. That ban says that there is no room, and is no preference. So it counts only for
 /// what the source must be with. Another resource would move for it, and return with the next decision that needs no placer (NODE-70).
 /// Only a source that gets no node at all loses its say.
-fn without_pin(run: &SchedulerState<'_>, source: ResourceId, node: NodeId, score: Score, factor: f32) -> Score {
-    if factor >= 1.0 || !score.is_negative() {
+fn without_pin(run: &SchedulerState<'_>, source: ResourceId, node: NodeId, score: Score) -> Score {
+    if !score.is_negative() {
         return score;
     }
     let pin = run.precautions.pins.get(&run[source].xml_id);

@@ -126,7 +126,7 @@ impl Verdict {
         section(&mut page, "The cluster never becomes stable", &self.unrest(), |page, line| page.item(line));
         section(
             &mut page,
-            "Resources that move back and forth until pengined keeps them in place",
+            "Resources that are kept in place, because they would move back and forth",
             &self.ended_loops(),
             |page, line| page.item(line),
         );

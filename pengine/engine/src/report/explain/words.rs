@@ -110,7 +110,9 @@ pub(super) fn pin_text(resource: &str, Pin { nodes, reason }: &Pin) -> String {
         PinReason::Yields(other) => {
             format!("{resource} gives up its node to {other}, which it must stay apart from, and which has no other node")
         }
-        PinReason::Limited => format!("that node is full, or has a resource that {resource} must stay apart from"),
+        PinReason::Limited => {
+            format!("the room there is needed for other resources, or {resource} must stay apart from one of them")
+        }
         PinReason::NoRoom if !nodes.is_empty() => {
             format!("{resource} runs only on {node}, because no other node has room for it beside the other resources")
         }

@@ -106,7 +106,7 @@ impl Schedule<'_> {
             || self.run.cluster.resources.ids().any(|leaf| self.run.is_crowded_out(leaf))
     }
 
-    fn has_agent_calls(&self) -> bool {
+    pub(super) fn has_agent_calls(&self) -> bool {
         let graph = &self.run.plan.graph;
         let is_agent_call = |action: ActionId| !graph[action].pseudo && graph[action].resource.is_some();
         graph.node_indices().any(|action| is_agent_call(action) && self.is_in_transition(action))

@@ -18,7 +18,7 @@ pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Prec
     precautions.next_primaries = primaries::by_name(ledger);
     let keeps_room = precautions.beyond.is_some()
         || !ledger.promoting.is_empty()
-        || ledger.fleet.units.iter().any(|unit| unit.kind == UnitKind::Reserved);
+        || ledger.fleet.units.iter().any(has_room_unknown_to_scheduler);
     for (at, unit) in ledger.fleet.units.iter().enumerate().filter(|(_, unit)| unit.kind != UnitKind::Reserved) {
         // Where only room is missing, the scheduler finds that, too, and its reason has the amounts.
         let lacks_only_room = unit.kind == UnitKind::Single
@@ -31,6 +31,15 @@ pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Prec
     }
     limit_others(ledger, &mut precautions);
     precautions
+}
+
+/// Whether the scheduler may give the room of a unit away before it gets to that unit. It leaves a blocked replica on its node all the same.
+fn has_room_unknown_to_scheduler(unit: &Unit) -> bool {
+    match unit.kind {
+        UnitKind::Reserved => true,
+        UnitKind::Clone(_) => unit.homes.iter().any(|home| home.is_fixed),
+        UnitKind::Single => false,
+    }
 }
 
 /// Whether a primary may change for a unit that gets no node. Then the scheduler has to plan again, although it has left that one down.
