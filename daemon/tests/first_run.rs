@@ -217,9 +217,12 @@ fn idling_costs_next_to_nothing() {
         let fields = stat.rsplit_once(") ").unwrap().1.split(' ').skip(11).take(2);
         fields.map(|field| field.parse::<u64>().unwrap()).sum()
     };
-    let before = processor_time();
-    sleep(Duration::from_secs(3));
-    assert!(processor_time() - before <= 1);
+    // On a busy machine, other threads may still have work from the start.
+    wait_for("three idle seconds", || {
+        let before = processor_time();
+        sleep(Duration::from_secs(3));
+        (processor_time() - before <= 1).then_some(())
+    });
 }
 
 #[test]
