@@ -123,7 +123,7 @@ pub enum PinReason {
     MakesRoom(String),
     /// It fits nowhere.
     NoRoom,
-    /// It has to run with another resource, and doesn't fit on the nodes of that.
+    /// It has to run with another resource, and doesn't fit on any of that resource's nodes.
     NoRoomWith { other: String, nodes: Vec<String> },
     /// It waits there for room on this node.
     Detour(String),

@@ -27,7 +27,7 @@ pub struct Decision {
     pub has_unmanaged_resources: bool,
     /// Another decision has to follow its transition.
     pub is_provisional: bool,
-    /// It may be a step of a loop, which only a simulation can tell. Plans by component leave all such steps to whole plans.
+    /// It may be a step of a loop, which only a simulation can tell. Only whole plans set this.
     pub may_loop: bool,
     /// It carries out a part of a rebalance.
     pub is_rebalancing: bool,

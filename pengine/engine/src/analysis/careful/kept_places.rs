@@ -1,7 +1,7 @@
 //! Keeps healthy resources where they are if the cluster would otherwise move them back and forth for ever (NODE-103).
 //!
-//! A simulation finds such a loop (`audit/best_state.rs`), and the controller stores the places as transient attributes. They only add an
-//! infinite stickiness, and keep a primary in its role. So they never override a mandatory constraint.
+//! A simulation finds such a loop (`audit/stability.rs`), and the controller stores the places as transient attributes. A kept resource has
+//! an infinite stickiness, isn't preempted, and keeps its role. Mandatory constraints still apply to it.
 
 use std::collections::{BTreeMap, BTreeSet};
 

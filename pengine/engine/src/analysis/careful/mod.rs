@@ -131,7 +131,7 @@ impl<'c> Schedule<'c> {
         held.revised_by(None, &placer_and_later).or(Some(held))
     }
 
-    /// Whether a primary was held only after the placer had its say. That has then placed its followers for a node that it never gets to.
+    /// Whether a primary was held only after the placer had its say. The placer may then have put its followers on the wrong node.
     fn holds_primary_against_placer(&self, before_placer: &Self) -> bool {
         self.run.own_scores.is_some() && self.run.precautions.holds != before_placer.run.precautions.holds
     }

@@ -103,9 +103,9 @@ impl BestScores {
     }
 }
 
-/// Returns a score of the source without the ban of its pin. That ban says that there is no room, and is no preference. So it counts only for
-/// what the source must be with. Another resource would move for it, and return with the next decision that needs no placer (NODE-70).
-/// Only a source that gets no node at all loses its say.
+/// Returns a score of the source without the ban of its pin. That ban only says where there is room. If it counted as a preference, other
+/// resources would move for it, and return with the next decision that needs no placer (NODE-70). A source that gets no node at all keeps
+/// its bans, so that it moves nothing.
 fn without_pin(run: &SchedulerState<'_>, source: ResourceId, node: NodeId, score: Score) -> Score {
     if !score.is_negative() {
         return score;

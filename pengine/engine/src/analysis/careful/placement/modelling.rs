@@ -43,8 +43,8 @@ pub(super) fn has_stranded_part(run: &SchedulerState<'_>) -> bool {
 }
 
 /// The node where a primitive that the scheduler places will be. The scheduler's own run may have taken it off its node only for a
-/// resource that the placer puts elsewhere, so it keeps its room there. It can still move to a node with free room. That also holds for one
-/// that has failed, or its restart would depend on what else is waiting for room.
+/// resource that the placer puts elsewhere, so it keeps its room there. A failed one keeps its room, too, or its restart would depend on
+/// what else is waiting. Both can still move to a node with free room.
 pub(super) fn foreseen_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Option<NodeId> {
     let assigned = run[leaf].assigned;
     let is_displaced = |&home: &NodeId| {
@@ -57,8 +57,8 @@ pub(super) fn foreseen_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Optio
     run.cluster.present_node(leaf).filter(is_displaced).or(assigned)
 }
 
-/// Whether a run has given away the room of a primitive whose place the placer takes from that run: one that the scheduler places, or a
-/// replica whose role others follow. The run then doesn't tell where that one and its followers belong.
+/// Whether a run has displaced a primitive that the scheduler places, or a replica whose role others follow. The placer takes their nodes
+/// from that run, so it would then put them and their followers in the wrong place.
 pub(super) fn is_misleading(run: &SchedulerState<'_>, fleet: &Fleet<'_>) -> bool {
     let cluster = &run.cluster;
     let reserved = fleet.units.iter().filter(|unit| unit.kind == UnitKind::Reserved).map(|unit| unit.parts[0].leaf);
