@@ -4,7 +4,7 @@ use pengine::config::{Config, secs};
 use pengine_controller::{Change, Controller, Event};
 use pengine_test_world::{NODES, NOTHING, World};
 
-/// The scheduler wants `site` on a, where it has no room. Without stickiness, it then takes b and c in turn.
+/// The scheduler wants `site` on a, where it has no room. Without stickiness, it would then take b and c in turn.
 const RESTLESS: &str = "
 node a attributes master-disk=10 utilization cpu=4
 node b attributes master-disk=10 utilization cpu=4
@@ -22,10 +22,32 @@ colocation with-mail 500: mail site
 colocation with-web inf: web disks:Promoted
 ";
 
+/// `site` prefers the node of the primary, where `mail` has to be, and where only one of them has room.
+const CROWDED: &str = "
+node a attributes master-disk=10 utilization cpu=6
+node b attributes master-disk=10 utilization cpu=6
+node c attributes master-disk=10 utilization cpu=6
+property placement-strategy=balanced fencing-enabled=false make-room=true
+rsc_defaults resource-stickiness=1
+primitive disk ocf:my:database op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted utilization cpu=1
+clone disks disk meta promotable=true
+primitive mail ocf:my:service op monitor interval=10s utilization cpu=2
+primitive web ocf:my:service op monitor interval=10s utilization cpu=1 meta priority=6
+primitive address ocf:my:service op monitor interval=10s utilization cpu=2
+primitive server ocf:my:service op monitor interval=10s utilization cpu=2
+group site address server
+colocation with-site 50: site disks:Promoted
+order after-site Mandatory: disks:promote site:start
+colocation with-mail inf: mail disks:Promoted
+order after-mail Mandatory: disks:promote mail:start
+location place-web web -inf: a
+";
+
 fn at_rest() -> World {
     let mut world = World::new(&Config::from_crm(RESTLESS).unwrap());
     let work = world.after(Event::members(NODES, true));
-    assert_eq!(work.iter().filter(|step| step.starts_with("stop address")).count(), 0, "{work:#?}");
+    // Without stickiness, it may leave the node on which it has started.
+    assert!(work.iter().filter(|step| step.starts_with("stop address")).count() <= 1, "{work:#?}");
     world
 }
 
@@ -36,10 +58,22 @@ fn kept(world: &World) -> Vec<String> {
 
 #[test]
 fn a_loop_does_not_begin_and_the_status_says_so() {
-    let mut world = at_rest();
-    assert!(kept(&world).iter().any(|note| note.contains("address is kept on b")), "{:?}", kept(&world));
+    let mut world = World::new(&Config::from_crm(CROWDED).unwrap());
+    world.after(Event::members(NODES, true));
+    assert!(kept(&world).iter().any(|note| note.contains("server is kept on")), "{:?}", kept(&world));
     assert_eq!(world.cluster.status().problems, []);
     world.cluster = Controller::restore(&world.cluster.save(), world.now).unwrap();
+    assert_eq!(world.run_for(secs(2000)), NOTHING);
+    let home = world.machines.nodes_of("server")[0].to_owned();
+    world.machines.crash("server", &home);
+    world.run_for(secs(60));
+    assert_eq!(world.machines.nodes_of("server").len(), 1);
+}
+
+#[test]
+fn a_resource_that_keeps_its_room_needs_no_kept_place() {
+    let mut world = at_rest();
+    assert_eq!(kept(&world), [""; 0]);
     assert_eq!(world.run_for(secs(2000)), NOTHING);
     assert_eq!(world.machines.nodes_of("server"), ["b"]);
 }
@@ -53,7 +87,7 @@ fn other_changes_do_not_begin_the_loop() {
 }
 
 #[test]
-fn a_kept_resource_still_recovers_and_obeys() {
+fn a_resource_at_rest_still_recovers_and_obeys() {
     let mut world = at_rest();
     world.machines.crash("server", "b");
     world.run_for(secs(60));

@@ -8,6 +8,7 @@ mod costs;
 mod drains;
 mod failed_probes;
 mod fleet;
+mod followers;
 mod held_stops;
 mod jobs;
 mod lives;

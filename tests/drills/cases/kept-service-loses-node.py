@@ -10,23 +10,24 @@ NOT_UNDER_PACEMAKER = "it has no placer, and ends no loop"
 SECONDS = 60
 CANNOT_BEAR = {"busy-site": "the loop depends on how many services each node has"}
 CONFIG = """
-node 1: n1 attributes master-db=10 utilization cpu=4
-node 2: n2 attributes master-db=10 utilization cpu=4
-node 3: n3 attributes master-db=10 utilization cpu=5
+node 1: n1 attributes master-db=10 utilization cpu=6
+node 2: n2 attributes master-db=10 utilization cpu=6
+node 3: n3 attributes master-db=10 utilization cpu=6
 primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
-location power-home power inf: n1
-property placement-strategy=minimal cluster-recheck-interval=2s
-rsc_defaults resource-stickiness=0
-primitive db ocf:drill:Trace op monitor interval=3s role=Promoted op monitor interval=4s role=Unpromoted
+property placement-strategy=balanced make-room=true cluster-recheck-interval=2s
+rsc_defaults resource-stickiness=1
+primitive db ocf:drill:Trace op monitor interval=3s role=Promoted op monitor interval=4s utilization cpu=1
 clone dbs db meta promotable=true
 primitive mail ocf:drill:Trace op monitor interval=5s utilization cpu=2
-primitive web ocf:drill:Trace op monitor interval=5s utilization cpu=2
-primitive address ocf:drill:Trace op monitor interval=5s utilization cpu=1
+primitive web ocf:drill:Trace op monitor interval=5s utilization cpu=1 meta priority=6
+primitive address ocf:drill:Trace op monitor interval=5s utilization cpu=2
 primitive server ocf:drill:Trace op monitor interval=5s utilization cpu=2
 group site address server
+colocation with-site 50: site dbs:Promoted
 order after-site Mandatory: dbs:promote site:start
-colocation with-mail 500: mail site
-colocation with-web inf: web dbs:Promoted
+colocation with-mail inf: mail dbs:Promoted
+order after-mail Mandatory: dbs:promote mail:start
+location place-web web -inf: n1
 """
 
 
@@ -47,5 +48,5 @@ def steps(c):
     c.wait(lambda: c.where("server"), "server does not fail over", 40)
     c.settle()
     c.expect(c.where("address") == c.where("server"), "the group is split")
-    status = c.ask("n1", "pengine status").output
+    status = c.ask(c.where("server")[0], "pengine status").output
     c.expect(f"is kept on {home}" not in status, f"the status is: {status}")

@@ -1,9 +1,9 @@
 """Services that their preferences would move back and forth come to rest, and stay so.
 
-Situation: the scheduler wants site on n1, where it has no room, and without stickiness it takes n2 and n3 in turn. Then
-somebody changes something else, the coordinator's daemon crashes, and the node of site goes into standby.
-Right result: site moves only for the standby. The status says why it is kept in place.
-Rules: NODE-103.
+Situation: the scheduler wants site on n1, where it has no room, and without stickiness it would take n2 and n3 in
+turn. Somebody changes something else, the coordinator's daemon crashes, and the node of site goes into standby.
+Right result: site moves only for the standby.
+Rules: NODE-70.
 """
 
 NOT_UNDER_PACEMAKER = "it has no placer, and ends no loop"
@@ -32,8 +32,6 @@ colocation with-web inf: web dbs:Promoted
 
 def steps(c):
     c.start(db="n1 n2 n3")
-    status = " ".join(c.run("n1", "pengine status").split())
-    c.expect("address is kept on" in status, f"the status is: {status}")
     c.admin("n1", "node attribute set n3 rack=7 --wait")
     c.crash_daemon(c.coordinator_first()[0])
     c.settle()

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use pengine::Cib;
 use pengine::cib::{ElementId, ElementRef};
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use serde::{Deserialize, Serialize};
 
 use super::Membership;
@@ -75,8 +75,8 @@ impl<'a> KnownNodes<'a> {
     /// The nodes of the list, and those that are online. The name that a node tells itself overrides the one in the list.
     pub(super) fn new(node_list: &'a NodeList, membership: &'a Membership, is_alone: bool) -> Self {
         let there = || membership.members.iter();
-        let is_absent = |id: &str| there().all(|member| member.id != id);
-        let listed = node_list.nodes.iter().filter(|(id, _)| is_absent(id));
+        let online = FxHashSet::from_iter(there().map(|member| member.id.as_str()));
+        let listed = node_list.nodes.iter().filter(|(id, _)| !online.contains(id.as_str()));
         let listed = listed.map(|(id, name)| KnownNode { id, name: name.as_deref(), is_online: false });
         let kind = match node_list.nodes.is_empty() {
             _ if is_alone => Kind::Alone,

@@ -1,9 +1,10 @@
 //! The verdict on a cluster that can't be asked: one in a file, or one that Pacemaker runs.
 
+use pengine::careful::Policy;
 use pengine::explain::Tool;
 use pengine::record::{FAILED_FENCING, nodes_with_attribute};
 use pengine::wanted::Circumstances;
-use pengine::{Cib, Settings, base_name, is_of_pengined, pengine_command};
+use pengine::{Cib, Settings, base_name, pengine_command};
 use pengine_control::ClusterStatus;
 
 use super::{Remedy, Verdict, status_of};
@@ -13,7 +14,8 @@ impl Verdict {
     #[must_use]
     pub fn with_status(cib: &Cib, settings: &Settings) -> (ClusterStatus, Self) {
         let fencing_fails = !nodes_with_attribute(cib, FAILED_FENCING).is_empty();
-        let circumstances = Circumstances { is_careful: is_of_pengined(cib), fencing_fails, ..Circumstances::default() };
+        let circumstances =
+            Circumstances { is_careful: Policy::of(cib) == Policy::Careful, fencing_fails, ..Circumstances::default() };
         let (mut verdict, reading) = Self::with_reading(cib, settings, circumstances);
         verdict.drop_unsafe_confirmations();
         (status_of(cib, &reading.status), verdict)

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use crate::cib::{ElementRef, PlacementStrategy, Score};
-use crate::model::{Cluster, Colocation, NodeId, Resource, ResourceId, Role, SchedulerState, amount};
+use crate::model::{Cluster, Colocation, ColocationId, NodeId, Resource, ResourceId, Role, SchedulerState, amount};
 
 /// How the name of the transient attribute begins that stores the placer's choice of a node. The primitive's id follows.
 pub const ASSIGNED: &str = "#assigned-";
@@ -108,6 +108,32 @@ impl Cluster {
             && (self.needs(leaf).next().is_some() || self.ancestry(leaf).any(has_partners) || self.replica_rules(leaf).has_any())
     }
 
+    /// Whether a resource is a primitive that gets an assignment from the placer.
+    pub fn gets_assignment(&self, leaf: ResourceId) -> bool {
+        self.competes(leaf)
+            || self[leaf].is_primitive() && self.counts_capacities() && self.follows_loads(self.outermost_of(leaf))
+    }
+
+    /// Whether a resource needs no room, is colocated with no other one, and has a choice of nodes. The scheduler would choose by what all
+    /// other resources have left of the nodes so far, which takes a plan for all of them.
+    fn follows_loads(&self, top: ResourceId) -> bool {
+        let has_choice = match self[top].clone_config() {
+            Some(config) => (config.max as usize) < self.nodes.len() && config.node_max == 1 && !self[top].unique,
+            None => self[top].is_primitive() || self[top].is_group(),
+        };
+        let is_inside = |&id: &ColocationId| self.outermost_of(self[id].dependent) == self.outermost_of(self[id].primary);
+        let is_loose = |part: ResourceId| {
+            let resource = &self[part];
+            resource.managed
+                && !resource.is_connection
+                && resource.launcher.is_none()
+                && resource.launched.is_empty()
+                && self.needs(part).next().is_none()
+                && resource.this_with.iter().chain(&resource.with_this).all(is_inside)
+        };
+        has_choice && !self[top].removed && is_loose(top) && self.tree_of(top).into_iter().all(is_loose)
+    }
+
     /// Whether a resource is a configured primitive outside of clones and bundles, and no connection.
     pub fn is_single(&self, id: ResourceId) -> bool {
         let (resource, top) = (&self[id], &self[self.outermost_of(id)]);
@@ -118,6 +144,11 @@ impl Cluster {
     pub fn present_node(&self, leaf: ResourceId) -> Option<NodeId> {
         let [node] = self[leaf].active_on[..] else { return None };
         self[node].is_online_clean().then_some(node)
+    }
+
+    /// Whether an instance is promoted on the node that it is assigned to. One that gets another node is a new replica there.
+    pub fn is_primary_in_place(&self, instance: ResourceId) -> bool {
+        self.role_of(instance) == Role::Promoted && self.current_node(instance) == self.single_assigned_node(instance)
     }
 
     /// The node on which a primitive serves its users.

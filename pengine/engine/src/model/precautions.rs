@@ -30,6 +30,8 @@ pub struct Precautions {
     pub repeats_failed_stops: bool,
     /// The nodes that were chosen for some resources, by their ids in the configuration.
     pub pins: BTreeMap<String, Pin>,
+    /// The node on which the placer keeps room for each single primitive that it leaves to the scheduler.
+    pub reservations: BTreeMap<String, String>,
     /// The replicas that wait for their turn in a planned change, by primitive and node.
     pub held_replicas: BTreeMap<String, BTreeMap<String, Deferred>>,
     /// For each primitive with a minimum, the nodes where it waits until another replica has proved a new version. Each has the

@@ -6,7 +6,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 
 use crate::base::pacemaker_order::merge_sort;
 use crate::cib::Score;
-use crate::model::{AllowedNode, NodeId, NodeTable, ResourceId, Role, SchedulerState, this_with, with_this};
+use crate::model::{AllowedNode, NodeId, NodeTable, ResourceId, SchedulerState, this_with, with_this};
 use crate::place::colocation::effect::has_influence;
 use crate::place::colocation::merge::Merge;
 use crate::place::state::PlacementState;
@@ -71,7 +71,7 @@ fn by_role_or_choice(run: &SchedulerState<'_>, instances: [ResourceId; 2], by_ro
     let Some(chosen) = run.precautions.next_primaries.get(&run[run.cluster.top_of(instances[0])].id) else { return by_role() };
     let [a, b] = instances.map(|instance| {
         let is_chosen = run.cluster.single_assigned_node(instance).is_some_and(|node| chosen.contains(&run[node].name));
-        (run.cluster.role_of(instance) == Role::Promoted, is_chosen)
+        (run.cluster.is_primary_in_place(instance), is_chosen)
     });
     b.cmp(&a).then_with(by_role)
 }

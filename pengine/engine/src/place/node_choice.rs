@@ -3,10 +3,11 @@
 use crate::cib::Score;
 use crate::model::{NodeId, ResourceId, SchedulerState, is_usable};
 use crate::place::node_order::{Candidate, best};
+use crate::place::state::PlacementState;
 use crate::place::utilization::ban_full_nodes;
 
 /// Returns the best node for a primitive, and bans it from nodes that are full.
-pub(super) fn choose(run: &mut SchedulerState<'_>, resource: ResourceId, preferred: Option<NodeId>) -> Option<NodeId> {
+pub(super) fn choose(run: &mut PlacementState<'_>, resource: ResourceId, preferred: Option<NodeId>) -> Option<NodeId> {
     let most_capable = ban_full_nodes(run, resource);
     let current = run.cluster.current_node(resource);
     let best = best(run, &run.cluster.allowed[resource], current)?;

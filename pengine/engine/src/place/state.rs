@@ -4,6 +4,7 @@ use std::ops::{Deref, DerefMut};
 
 use crate::model::SchedulerState;
 use crate::place::colocation::merge_cache::MergeCache;
+use crate::place::reserved_room::ReservedRoom;
 
 /// The scheduler's state, and the cache of merged scores.
 #[derive(Debug)]
@@ -11,13 +12,14 @@ pub struct PlacementState<'c> {
     run: SchedulerState<'c>,
     /// Results of merges that later merges can use again.
     pub merge_cache: MergeCache,
+    pub(super) reserved_room: ReservedRoom,
 }
 
 impl<'c> PlacementState<'c> {
     /// Begins the assignment.
     #[must_use]
     pub fn new(run: SchedulerState<'c>) -> Self {
-        Self { run, merge_cache: MergeCache::default() }
+        Self { reserved_room: ReservedRoom::of(&run), run, merge_cache: MergeCache::default() }
     }
 
     /// Ends the assignment.

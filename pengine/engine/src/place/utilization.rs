@@ -1,12 +1,14 @@
 //! Utilization: what resources need, what nodes offer, and which nodes have enough (PLACE section 13).
 
 use std::cmp::Ordering;
+use std::collections::BTreeMap;
 
 use smol_str::SmolStr;
 
 use crate::cib::{NameValues, PlacementStrategy, Score};
 use crate::model::{Cause, NodeId, ResourceId, SchedulerState, add_score, amount, clip, is_usable, walking_order};
 use crate::place::colocated_set::demand_together;
+use crate::place::state::PlacementState;
 
 fn amount_of(values: &NameValues, name: &str) -> i32 {
     values.get(name).map_or(0, amount)
@@ -63,21 +65,36 @@ impl Demand {
     /// Adds what a primitive uses.
     pub(super) fn add(&mut self, values: &NameValues) {
         for (name, text) in values {
-            match self.amounts.iter_mut().find(|(known, _)| known == name) {
-                Some((_, sum)) => *sum = clip(i64::from(*sum) + i64::from(amount(text))),
-                None => self.amounts.push((name.clone(), amount(text))),
-            }
+            self.add_one(name, amount(text));
         }
     }
 
-    fn fits(&self, run: &SchedulerState<'_>, node: NodeId) -> bool {
-        self.amounts.iter().all(|(name, needed)| amount_of(&run[node].utilization, name) >= *needed)
+    pub(super) fn add_all(&mut self, other: &Self) {
+        for (name, more) in &other.amounts {
+            self.add_one(name, *more);
+        }
+    }
+
+    fn add_one(&mut self, name: &SmolStr, more: i32) {
+        match self.amounts.iter_mut().find(|(known, _)| known == name) {
+            Some((_, sum)) => *sum = clip(i64::from(*sum) + i64::from(more)),
+            None => self.amounts.push((name.clone(), more)),
+        }
+    }
+
+    /// Whether a node has enough beside the room that is reserved there.
+    fn fits(&self, run: &SchedulerState<'_>, node: NodeId, reserved: &BTreeMap<NodeId, Self>) -> bool {
+        self.amounts.iter().all(|(name, needed)| {
+            let mut of_others = reserved.get(&node).into_iter().flat_map(|demand| &demand.amounts).filter(|_| *needed > 0);
+            let of_others = of_others.find(|(known, _)| known == name).map_or(0, |&(_, amount)| amount.max(0));
+            amount_of(&run[node].utilization, name).saturating_sub(of_others) >= *needed
+        })
     }
 }
 
 /// Bans a primitive from the nodes without enough capacity for it and for all that must run with it. If no node has enough, only
 /// the primitive itself counts, and the node with the greatest capacity is returned (PLACE-90).
-pub(super) fn ban_full_nodes(run: &mut SchedulerState<'_>, resource: ResourceId) -> Option<NodeId> {
+pub(super) fn ban_full_nodes(run: &mut PlacementState<'_>, resource: ResourceId) -> Option<NodeId> {
     // The placer has counted the room of what it has placed, and a live migration that has begun has taken it.
     let is_placed = || run.cluster.ancestry(resource).any(|part| run.precautions.has_placed(&run[part].xml_id));
     if run.cluster.options.placement_strategy == PlacementStrategy::Default || !run.precautions.pins.is_empty() && is_placed() {
@@ -85,29 +102,35 @@ pub(super) fn ban_full_nodes(run: &mut SchedulerState<'_>, resource: ResourceId)
     }
     let table = &run.cluster.allowed[resource];
     let usable: Vec<NodeId> = table.iter().filter(|(node, entry)| is_usable(run, *node, entry)).map(|(node, _)| node).collect();
-    let together = demand_together(run, resource);
+    let (together, reserved) = (demand_together(run, resource), &run.reserved_room.for_others(run, resource));
     if run.precautions.spares_present_nodes
         && let Some(home) = run.cluster.present_node(resource).filter(|home| usable.contains(home))
     {
         let others = Vec::from_iter(usable.into_iter().filter(|&node| node != home));
-        ban_unfit(run, resource, &others, &together);
+        ban_unfit(run, resource, &others, &together, reserved);
         return None;
     }
     // A primitive that is kept in place doesn't leave in order to find room for others (NODE-103).
-    if run.kept_node(resource).is_none() && usable.iter().any(|&node| together.fits(run, node)) {
-        ban_unfit(run, resource, &usable, &together);
+    if run.kept_node(resource).is_none() && usable.iter().any(|&node| together.fits(run, node, reserved)) {
+        ban_unfit(run, resource, &usable, &together, reserved);
         return None;
     }
     let greatest = greatest(run, resource, &usable);
     let mut alone = Demand::default();
     alone.add(&run[resource].utilization);
-    ban_unfit(run, resource, &usable, &alone);
+    ban_unfit(run, resource, &usable, &alone, reserved);
     greatest.filter(|_| run.kept_node(resource).is_none())
 }
 
-fn ban_unfit(run: &mut SchedulerState<'_>, resource: ResourceId, nodes: &[NodeId], demand: &Demand) {
+fn ban_unfit(
+    run: &mut SchedulerState<'_>,
+    resource: ResourceId,
+    nodes: &[NodeId],
+    demand: &Demand,
+    reserved: &BTreeMap<NodeId, Demand>,
+) {
     for &node in nodes {
-        if !demand.fits(run, node) {
+        if !demand.fits(run, node, reserved) {
             add_score(run, resource, Some(node), Score::MINUS_INFINITY, Cause::Utilization);
         }
     }

@@ -5,12 +5,14 @@ use pengine::record::last_entry;
 
 use crate::core::attributes::newest_attribute;
 use crate::core::context::Context;
-use crate::core::document::base_name;
+use crate::core::document::{UNFENCING_DIGESTS, base_name};
 use crate::core::{Forget, StateChange};
 
 /// Lets a probe record the new parameters of such devices. A restart would unfence the node again, and that restarts all services there.
 pub(super) fn probe_instead_of_restarting(context: &mut Context) {
-    if !context.online_nodes().any(|node| newest_attribute(context, node, "#digests-all").is_some()) {
+    let may_be_unfenced =
+        context.document.may_have_attribute(UNFENCING_DIGESTS) || context.shared.attributes.get(UNFENCING_DIGESTS).is_some();
+    if !(may_be_unfenced && context.online_nodes().any(|node| newest_attribute(context, node, UNFENCING_DIGESTS).is_some())) {
         return;
     }
     let settings = context.engine_settings();

@@ -1,6 +1,7 @@
 //! The CIB and its versions. A change of the configuration takes effect when it is saved, a change of the state at once.
 
 mod parts;
+mod rare_attributes;
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -18,6 +19,7 @@ use pengine_control::Version;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use self::parts::Part;
+pub(super) use self::rare_attributes::UNFENCING_DIGESTS;
 use super::catalog::Catalog;
 use super::input_writer::InputWriter;
 use super::option::OptionValues;
@@ -58,6 +60,7 @@ pub struct Document {
     pieces: OnceLock<Option<Arc<PieceIndex>>>,
     /// The means of fencing. Each change of the document or of its time drops them.
     pub(super) fence_setup: OnceLock<Arc<FenceSetup>>,
+    rare_attributes: OnceLock<Vec<&'static str>>,
     pub(super) options: OptionValues,
 }
 
@@ -127,6 +130,7 @@ impl Document {
             catalog: OnceLock::new(),
             pieces: OnceLock::new(),
             fence_setup: OnceLock::new(),
+            rare_attributes: OnceLock::new(),
             options,
         }
     }
@@ -330,6 +334,9 @@ impl Document {
     pub fn apply(&mut self, change: &StateChange) {
         apply(&mut self.cib, change);
         self.inputs.note(change);
+        if rare_attributes::are_changed_by(change) {
+            self.rare_attributes.take();
+        }
         self.count_updates(1);
     }
 
@@ -337,6 +344,9 @@ impl Document {
     pub(super) fn apply_status_change(&mut self, change: &StatusChange) {
         change.apply(&mut self.cib);
         self.inputs.note_status_change(change);
+        if matches!(change, StatusChange::Remote { .. }) {
+            self.rare_attributes.take();
+        }
         self.count_updates(1);
     }
 
@@ -379,6 +389,7 @@ impl Document {
         section.finish();
         self.inputs = InputWriter::default();
         self.fence_setup.take();
+        self.rare_attributes.take();
     }
 
     /// The document after a change of the state.

@@ -39,16 +39,11 @@ fn has_sbd_device(context: &Context) -> bool {
 /// Puts the findings of the online cluster nodes into the CIB, because an audit reads nothing else.
 pub(in crate::core) fn record(context: &mut Context) {
     let is_needed = has_sbd_device(context);
-    if !is_needed && !context.settings.has_cluster {
+    if !is_needed && !context.document.may_have_attribute(LACKS_SBD) {
         return;
     }
     for node in Vec::from_iter(context.members.online().members.iter().map(|member| member.name.clone())) {
-        let missing = on_node(context, &node);
-        // Only a node that lacks sbd can have kept the attribute, and a fleet has too many attributes to search them at each decision.
-        if !is_needed && missing.is_none() {
-            continue;
-        }
-        let value = missing.filter(|_| is_needed).map(|_| "true");
+        let value = on_node(context, &node).filter(|_| is_needed).map(|_| "true");
         if transient_attribute(context.document.cib(), &node, LACKS_SBD) != value {
             set_transient_attribute(context, &node, LACKS_SBD, value);
         }

@@ -48,8 +48,7 @@ pub fn watchdog_problem(cib: &Cib, epoch_s: i64, node: &str, watchdog_ms: Option
 
 /// After how many milliseconds the nodes' watchdogs reset them, as far as they have told.
 fn watchdog_timeouts(context: &Context) -> BTreeMap<String, u64> {
-    // The search reads all attributes of all nodes. Only daemons have watchdogs, and only in a cluster do they remember those of others.
-    if !context.settings.has_cluster && context.members.watchdogs().is_empty() {
+    if !context.document.may_have_attribute(WATCHDOG) {
         return BTreeMap::new();
     }
     let states = node_states(context.document.cib());

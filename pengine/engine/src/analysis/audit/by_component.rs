@@ -51,8 +51,8 @@ impl Audit {
         let conditions =
             Conditions { environment, failures: &failures, real_now: time_of_results(cib, settings, &self.configuration) };
         let mut stable = StableState { locks: environment.locks.clone(), ..StableState::new(End::Settled) };
-        let (mut after, mut interruptions) = (Services::default(), 0);
-        while has_patience(stable.rounds, interruptions) {
+        let (mut after, mut interruptions, mut idle_rounds) = (Services::default(), 0, 0);
+        while has_patience(stable.rounds, interruptions) && has_patience(idle_rounds, 0) {
             environment.count_votes(cib);
             let (rounds, hosts) = (planner.next_rounds(cib, settings)?, planner.hosts());
             let mut targets = Vec::new();
@@ -68,13 +68,18 @@ impl Audit {
             stable.unfenced = targets.into_iter().map(|node| hosts[node].name.clone()).collect();
             after.count_usable_nodes(hosts);
 
-            let (mut goes_on, mut is_interrupted) = (Round::free_room(rounds.iter().map(|round| &round.1)), false);
+            let frees_room = Round::free_room(rounds.iter().map(|round| &round.1));
+            let (mut goes_on, mut is_interrupted) = (false, false);
             for round in rounds.into_iter().filter(|round| !progress_keys(&round.0, &round.1).is_empty()) {
                 let (cluster, round) = &*round;
                 if let Some((events, updates)) = conditions.carry_out(cib, cluster, round.clone(), |_| false, &mut stable).ok()? {
                     (goes_on, is_interrupted) = (true, is_interrupted || updates.are_any);
                     stable.record(cluster, events);
                 }
+            }
+            if !goes_on && frees_room {
+                idle_rounds += 1;
+                continue;
             }
             if !goes_on {
                 return Some(Aftermath { stable, before: Some(self.services.only(after.names().map(String::as_str))), after });

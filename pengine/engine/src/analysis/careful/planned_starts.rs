@@ -44,7 +44,7 @@ impl Schedule<'_> {
             && !resources_share_capacity(run.cib);
         for action in self.selection.chosen.iter().map(|&action| &run[action]).filter(|action| action.task == Task::Start) {
             let Some((leaf, node)) = action.resource.zip(action.node) else { continue };
-            if !cluster.is_single(leaf) || cluster.competes(leaf) {
+            if !cluster.is_single(leaf) || cluster.gets_assignment(leaf) {
                 continue;
             }
             let primitive = run[leaf].xml_id.as_str();

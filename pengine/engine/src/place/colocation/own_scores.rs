@@ -16,18 +16,19 @@ pub(super) fn factor_over(factor: f32, score: Score) -> f32 {
     factor * score.value() as f32 / 1_000_000.0
 }
 
-/// Returns what `source` adds to the score of each node in the table of `target`.
+/// Returns what `source` adds to the score of each node in the table of `target`. The ban of its pin can count only with `heeds_pins`.
 pub(super) fn own_scores(
     run: &SchedulerState<'_>,
     target: ResourceId,
     source: ResourceId,
     via: ColocationId,
     factor: f32,
+    heeds_pins: bool,
 ) -> Vec<Score> {
     let colocation = &run[via];
     // The lack of room for a resource that doesn't run is no reason to overrule an agent's promotion scores.
     let is_idle_follower = run[target].promotable && !run.precautions.pins.is_empty() && !run.cluster.is_active(source);
-    let heeds_pin = factor >= 1.0 && !is_idle_follower;
+    let heeds_pin = heeds_pins && factor >= 1.0 && !is_idle_follower;
     let best = BestScores::of(run, source, via, heeds_pin);
     let view = AttributeView::new(run, &colocation.attribute, target);
     let double_negative = factor < 0.0 && has_influence(run, colocation, colocation.primary);

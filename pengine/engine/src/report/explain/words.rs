@@ -54,6 +54,7 @@ pub(super) fn source_text(note: &ContributionNote) -> String {
         (CauseKind::Location, Some(id), _) if BanReason::of_id(id).is_none() => format!("the constraint {id}"),
         (CauseKind::Colocation, _, Some(other)) if !note.is_ban() => format!("the group member '{other}'"),
         (CauseKind::Stickiness, ..) => "stickiness".to_owned(),
+        (CauseKind::KeptPlace, ..) => "the place that the cluster keeps it in, which ends a loop".to_owned(),
         _ => contribution_text(note),
     }
 }
@@ -173,7 +174,10 @@ fn plain_text(cause: CauseKind) -> &'static str {
         CauseKind::Removed => "it was removed from the configuration",
         CauseKind::ShutdownLock => "it is locked to a node that was shut down (shutdown-lock)",
         CauseKind::Stickiness => "its resource-stickiness, because it already runs there",
-        CauseKind::KeptPlace => "the cluster keeps it there, because it would otherwise move back and forth",
+        CauseKind::KeptPlace => {
+            "the cluster keeps it there, because its colocations and the capacities would otherwise move it back and forth; \
+             a higher resource-stickiness usually ends that"
+        }
         CauseKind::Failures => "its fail count there has reached migration-threshold",
         CauseKind::ExclusiveDiscovery => "resource-discovery allows other nodes only",
         CauseKind::NestedRemote => "remote nodes can't run fence devices or remote connections",

@@ -153,7 +153,7 @@ impl Schedule<'_> {
         if run.own_scores.is_none() {
             return found;
         }
-        for leaf in cluster.resources.ids().filter(|&leaf| cluster.competes(leaf)) {
+        for leaf in cluster.resources.ids().filter(|&leaf| cluster.gets_assignment(leaf)) {
             let (resource, name) = (&cluster[leaf], cluster[leaf].xml_id.as_str());
             // If a node is unavailable or forbidden, the next decision sees by itself that the primitive has to leave.
             for &node in resource.active_on.iter().filter(|&&node| run.own_score(leaf, node).is_some()) {

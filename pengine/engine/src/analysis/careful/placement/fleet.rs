@@ -70,6 +70,8 @@ pub(super) struct Unit {
     pub migrates: bool,
     /// Another resource would restart with it.
     pub is_ordered_first: bool,
+    /// It is no clone, and another unit would follow it to a new node, or might stop with it.
+    pub is_followed: bool,
     /// Healthy instances may be moved or stopped for it.
     pub may_displace: bool,
     /// Its first part is of use without the others, and as important as they are.

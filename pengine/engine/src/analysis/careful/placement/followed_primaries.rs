@@ -64,7 +64,7 @@ fn role_colocations<'c>(fleet: &Fleet<'c>) -> impl Iterator<Item = &'c Colocatio
 }
 
 /// The nodes on which a run promotes a clone. A run with pins may have further instances, so the clone is found by its name.
-fn promoted_in(run: &SchedulerState<'_>, clone: &str) -> BTreeSet<NodeId> {
+pub(super) fn promoted_in(run: &SchedulerState<'_>, clone: &str) -> BTreeSet<NodeId> {
     let leaves = run.cluster.find(clone).into_iter().flat_map(|clone| run.cluster.leaves(clone));
     leaves.filter(|&leaf| run[leaf].next_role == Role::Promoted).filter_map(|leaf| run[leaf].assigned).collect()
 }

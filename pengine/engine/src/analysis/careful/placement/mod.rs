@@ -26,10 +26,12 @@ mod preemption;
 mod primaries;
 mod promotions;
 pub(super) mod rebalance;
+mod reservations;
 mod rolling;
 mod scores;
 mod search;
 mod slow_starts;
+mod stranded_followers;
 mod trials;
 mod units;
 
@@ -90,7 +92,7 @@ impl Schedule<'_> {
         };
         rebalance::requests(cluster).next().is_some()
             || run.precautions.spares_present_nodes
-            || cluster.resources.ids().any(|id| cluster.competes(id) && is_unsettled(id))
+            || cluster.resources.ids().any(|id| cluster.gets_assignment(id) && is_unsettled(id))
             || modelling::has_stranded_part(run)
     }
 
@@ -114,12 +116,19 @@ impl Schedule<'_> {
 
     /// The decision with the placer's choices. None if the scheduler has made the same ones.
     pub(super) fn placed(&self) -> Option<Self> {
+        self.run.own_scores.as_ref()?;
+        let placed = self.placed_once();
+        self.with_primaries_for_followers(placed.as_ref().unwrap_or(self)).or(placed)
+    }
+
+    /// The same without a trial of other primaries for followers that have no room.
+    fn placed_once(&self) -> Option<Self> {
         if !self.needs_placer() {
             return None;
         }
         let mut fleet = Fleet::of(&self.run);
         if !self.run.precautions.spares_present_nodes && modelling::is_misleading(&self.run, &fleet) {
-            return self.again_with(Precautions { spares_present_nodes: true, ..self.run.precautions.clone() }).placed();
+            return self.again_with(Precautions { spares_present_nodes: true, ..self.run.precautions.clone() }).placed_once();
         }
         let placed = self.placed_without_futile_moves(&mut fleet)?;
         let primaries = self.other_primaries(&fleet, &placed);
@@ -144,7 +153,7 @@ impl Schedule<'_> {
         let mut precautions = self.run.precautions.clone();
         precautions.fixed_primaries.extend(primaries);
         let fixed = self.again_with(precautions);
-        fixed.placed().or(Some(fixed))
+        fixed.placed_once().or(Some(fixed))
     }
 
     fn placed_without_futile_moves(&self, fleet: &mut Fleet<'_>) -> Option<Self> {

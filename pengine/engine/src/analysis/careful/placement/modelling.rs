@@ -53,8 +53,23 @@ pub(super) fn foreseen_node(run: &SchedulerState<'_>, leaf: ResourceId) -> Optio
             && (run[home].is_available() || has_displaced_launcher(run, home))
             && run.cluster.migration_target(leaf).is_none()
             && run.cluster.allowed[leaf].score(home).is_none_or(Score::is_negative)
+            && !earlier_members(&run.cluster, leaf).any(|member| is_banned_everywhere(run, member))
     };
     run.cluster.present_node(leaf).filter(is_displaced).or(assigned)
+}
+
+/// The members of a primitive's group that it has to run with.
+pub(super) fn earlier_members(cluster: &Cluster, leaf: ResourceId) -> impl Iterator<Item = ResourceId> {
+    let group = cluster[leaf].parent.filter(|&group| cluster[group].group().is_some_and(|group| group.collocated));
+    group.into_iter().flat_map(|group| &cluster[group].children).copied().take_while(move |&member| member != leaf)
+}
+
+/// Whether no room could give a node to a single primitive.
+fn is_banned_everywhere(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
+    run.cluster.is_single(leaf)
+        && run[leaf].managed
+        && run[leaf].assigned.is_none()
+        && run.cluster.nodes.ids().all(|node| run.score_if_available(leaf, node).is_none())
 }
 
 /// Whether a run has displaced a primitive that the scheduler places, or a replica whose role others follow. The placer takes their nodes
@@ -91,7 +106,7 @@ fn is_modelled_clone(run: &SchedulerState<'_>, clone: ResourceId) -> bool {
         cluster[leaf].active_on.len() <= 1 && cluster.migration_target(leaf).is_none() && is_apart_from_guests(cluster, leaf)
     };
     let is_together = |&instance: &ResourceId| cluster[instance].group().is_none_or(|group| group.collocated);
-    let is_possible = leaves.iter().any(|&leaf| cluster.competes(leaf))
+    let is_possible = leaves.iter().any(|&leaf| cluster.gets_assignment(leaf))
         && leaves.iter().any(|&leaf| cluster[leaf].managed && !cluster[leaf].removed)
         && leaves.iter().all(is_ordinary)
         && cluster[clone].children.iter().all(is_together);
@@ -161,7 +176,7 @@ fn sets(run: &SchedulerState<'_>, clones: &BTreeSet<ResourceId>) -> Vec<Set> {
         sets.entry(joined.find_mut(leaf.index())).or_default().push(leaf);
     }
     let is_modelled = |leaves: &Vec<ResourceId>| {
-        leaves.iter().any(|&leaf| cluster.competes(leaf)) && !leaves.iter().any(|leaf| left_alone.contains(leaf))
+        leaves.iter().any(|&leaf| cluster.gets_assignment(leaf)) && !leaves.iter().any(|leaf| left_alone.contains(leaf))
     };
     let mut sets = Vec::from_iter(sets.into_values().filter(is_modelled).filter_map(|leaves| in_order(cluster, leaves, &needed)));
     sets.sort_by_key(|set| set[0].0);

@@ -16,6 +16,11 @@ pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Prec
     rolling::hold_for_promotions(ledger, &mut precautions);
     slow_starts::pass_over_starting_replicas(run, &mut precautions);
     precautions.next_primaries = primaries::by_name(ledger);
+    for (clone, nodes) in &mut precautions.next_primaries {
+        if let Some(fixed) = run.precautions.fixed_primaries.get(clone) {
+            nodes.clone_from(fixed);
+        }
+    }
     let keeps_room = precautions.beyond.is_some()
         || !ledger.promoting.is_empty()
         || ledger.fleet.units.iter().any(has_room_unknown_to_scheduler);
@@ -29,7 +34,7 @@ pub(super) fn precautions(ledger: &Ledger<'_>, run: &SchedulerState<'_>) -> Prec
             pin_unit(ledger, at, &mut precautions);
         }
     }
-    limit_others(ledger, &mut precautions);
+    limit_others(ledger, run, &mut precautions);
     precautions
 }
 
@@ -95,7 +100,7 @@ fn pin_unit(ledger: &Ledger<'_>, at: usize, precautions: &mut Precautions) {
 }
 
 /// Keeps the primitives that the scheduler places off the nodes where they would take room from others, or meet a partner.
-fn limit_others(ledger: &Ledger<'_>, precautions: &mut Precautions) {
+fn limit_others(ledger: &Ledger<'_>, run: &SchedulerState<'_>, precautions: &mut Precautions) {
     let cluster = ledger.fleet.cluster;
     let mut open: BTreeMap<&str, BTreeSet<NodeId>> = BTreeMap::new();
     for (at, unit) in ledger.fleet.units.iter().enumerate().filter(|(_, unit)| unit.kind == UnitKind::Reserved) {
@@ -106,7 +111,12 @@ fn limit_others(ledger: &Ledger<'_>, precautions: &mut Precautions) {
             precautions
                 .pins
                 .insert(cluster[leaf].xml_id.clone(), Pin { nodes: names(cluster, [target]), reason: PinReason::Migrating });
-        } else if cluster[leaf].managed && cluster.bundle_of(leaf).is_none() {
+        } else if let Some(node) = ledger.nodes_of(at).find(|&node| has_regained_room(cluster, leaf, node)) {
+            precautions.pins.insert(cluster[leaf].xml_id.clone(), Pin { nodes: names(cluster, [node]), reason: PinReason::Fits });
+        } else if cluster[leaf].managed && cluster.bundle_of(leaf).is_none() && is_wanted(run, leaf) {
+            if let Some(node) = ledger.nodes_of(at).next().filter(|_| cluster.is_single(leaf)) {
+                precautions.reservations.insert(cluster[leaf].id.clone(), cluster[node].name.clone());
+            }
             // Without a reservation, it must not drag a healthy resource off its node. That would return with the next decision.
             let is_stranded = ledger.nodes_of(at).next().is_none() && follows_staying_resource(cluster, leaf);
             // One that can't stop must not get another node either. Others would make room there, and follow it in vain.
@@ -122,6 +132,16 @@ fn limit_others(ledger: &Ledger<'_>, precautions: &mut Precautions) {
     for (id, nodes) in open.into_iter().filter(|(_, nodes)| nodes.len() < cluster.nodes.len()) {
         precautions.pins.entry(id.to_owned()).or_insert_with(|| Pin { nodes: names(cluster, nodes), reason: PinReason::Limited });
     }
+}
+
+/// Whether a primitive could run if it had room. The bans of one that is disabled would only sway the choice of a primary that it follows.
+fn is_wanted(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
+    run.cluster.nodes.ids().any(|node| run.score_if_available(leaf, node).is_some())
+}
+
+/// Whether a reservation is for a primitive that the scheduler's own run has left down. Without a pin, others would take its room again.
+fn has_regained_room(cluster: &Cluster, leaf: ResourceId, reserved: NodeId) -> bool {
+    cluster.is_single(leaf) && cluster[leaf].assigned.is_none() && !cluster[leaf].active_on.contains(&reserved)
 }
 
 /// Whether an active primitive can't stop, because a later member of its group has failed to.

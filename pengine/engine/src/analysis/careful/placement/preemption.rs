@@ -93,8 +93,8 @@ fn victims_on(ledger: &Ledger<'_>, instance: usize, node: NodeId) -> Option<Vec<
     if !rivals.iter().all(|&rival| may_stop(rival)) || !ledger.has_room(needs, node, &leaving) {
         return None;
     }
-    // Each is spared if the others leave enough room. The most important get that chance first, then those that would stay down, and
-    // then the smallest.
+    // Each is spared if the others leave enough room. The most important get that chance first, then those that others follow, then
+    // those that would stay down, and then the smallest.
     let mut candidates = Vec::from_iter(leaving.iter().copied().filter(|guest| !rivals.contains(guest)));
     candidates.sort_by_key(|&guest| {
         let (home, priority) = (ledger.home(guest), ledger.unit(guest).priority);
@@ -102,6 +102,7 @@ fn victims_on(ledger: &Ledger<'_>, instance: usize, node: NodeId) -> Option<Vec<
             home.is_none(),
             !is_needed_for_minimum(ledger, guest),
             Reverse(priority),
+            !ledger.unit(guest).is_followed,
             fits_elsewhere(ledger, guest),
             !home.is_some_and(|home| home.is_primary),
             ledger.size(guest),

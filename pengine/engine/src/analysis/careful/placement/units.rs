@@ -10,8 +10,9 @@ use rustc_hash::FxBuildHasher;
 use super::assignments::{Assignment, Claim};
 use super::fleet::{Amounts, Fleet, Home, Part, Partition, Partner, Spread, Unit, UnitKind, available_nodes};
 use super::followed_primaries::{OtherPrimaries, follows_other_primaries, nodes_in_role};
-use super::modelling::{Modelled, Set, foreseen_node};
+use super::modelling::{Modelled, Set};
 use super::rebalance;
+use super::reservations::{is_only_one_crowded_out, reserved_node};
 use super::scores::{Row, Rows};
 use crate::analysis::record::FAILED_START;
 use crate::cib::Score;
@@ -126,6 +127,7 @@ impl<'c> Builder<'c, '_, '_> {
             min_available: 0,
             migrates: kind == UnitKind::Single && leaves().all(|leaf| cluster[leaf].may_migrate && is_alone(leaf)),
             is_ordered_first: false,
+            is_followed: false,
             may_displace: true,
             parts: parts.into(),
         }
@@ -169,7 +171,7 @@ impl<'c> Builder<'c, '_, '_> {
         // Members that don't compete have no assignments. If they are the last to stop, they must not call off the move of the others.
         if homes.iter().any(|home| !home.is_active) {
             for home in homes.iter_mut().filter(|home| home.is_active && !home.is_fixed) {
-                if !leaves.iter().zip(&home.has_part).any(|(&leaf, &is_there)| is_there && cluster.competes(leaf)) {
+                if !leaves.iter().zip(&home.has_part).any(|(&leaf, &is_there)| is_there && cluster.gets_assignment(leaf)) {
                     home.claim = Claim::Leaving;
                 }
             }
@@ -230,11 +232,15 @@ impl<'c> Builder<'c, '_, '_> {
             }
             return;
         }
-        let node = foreseen_node(self.run, leaf);
+        let stored = self.stored.get(cluster[leaf].xml_id.as_str()).into_iter().flatten();
+        let assigned = stored.filter(|(_, assignment)| assignment.claim.stays()).map(|&(node, _)| node).next();
+        let node = reserved_node(self.run, leaf, assigned, self.primaries);
         let scores = cluster.nodes.ids().map(|other| (Some(other) == node).then_some(Score::ZERO)).collect();
         let part = self.part(leaf, scores, node.as_slice(), Vec::new());
         let mut unit = self.unit(UnitKind::Reserved, vec![part]);
         unit.count = usize::from(node.is_some());
+        unit.may_displace =
+            !cluster.is_single(leaf) || cluster[leaf].assigned.is_some() || is_only_one_crowded_out(self.run, leaf);
         if let Some(node) = node {
             let mut home = self.home(&unit, &[leaf], node);
             home.is_fixed |= cluster.migration_target(leaf) == Some(node) || !cluster[node].is_available();
@@ -363,7 +369,13 @@ impl<'c> Builder<'c, '_, '_> {
         for (_, colocation) in self.cluster().colocations.iter().filter(|(_, colocation)| colocation.score > Score::ZERO) {
             let nodes = nodes_in_role(self.run, colocation.primary, colocation.primary_role, self.primaries);
             let primaries = self.units_in(colocation.primary);
-            for dependent in self.units_in(colocation.dependent) {
+            let dependents = self.units_in(colocation.dependent);
+            if !self.cluster()[self.cluster().top_of(colocation.primary)].is_clone() {
+                for &primary in primaries.difference(&dependents) {
+                    self.fleet.units[primary].is_followed = true;
+                }
+            }
+            for dependent in dependents {
                 let unit = &mut self.fleet.units[dependent];
                 // An optional colocation counts only for a resource that the scheduler has placed beside a primary. If it preempted
                 // that primary, the scheduler would send it after the next one.

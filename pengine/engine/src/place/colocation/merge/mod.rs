@@ -85,6 +85,9 @@ impl Merge {
     fn begin(self, run: &mut PlacementState<'_>, step: MergeStep, draft: TableDraft) -> TableDraft {
         merge_cache::refresh(run);
         let mut walk = MergeWalk::new(run, self, draft);
+        if walk.is_pinned_out_of_reach(step) {
+            (walk.heeds_pins, walk.uses_cache) = (false, false);
+        }
         walk.walk(step, self.may_roll_back);
         walk.finish()
     }
@@ -135,6 +138,7 @@ struct MergeWalk<'r, 'c> {
     merge: Merge,
     /// What is added doesn't depend on the target, so that the cache can be used.
     uses_cache: bool,
+    heeds_pins: bool,
     draft: TableDraft,
     /// Nodes whose scores would have fallen below zero (COLO-77).
     unusable: NodeSet,
@@ -144,8 +148,20 @@ struct MergeWalk<'r, 'c> {
 
 impl<'r, 'c> MergeWalk<'r, 'c> {
     fn new(run: &'r mut PlacementState<'c>, merge: Merge, draft: TableDraft) -> Self {
-        let uses_cache = AttributeView::new(run, "", merge.target).is_plain();
-        Self { run, merge, uses_cache, draft, unusable: NodeSet::default(), copies: 0 }
+        let has_own_view_of_pins = run[merge.target].promotable && !run.precautions.pins.is_empty();
+        let uses_cache = AttributeView::new(run, "", merge.target).is_plain() && !has_own_view_of_pins;
+        Self { run, merge, uses_cache, heeds_pins: true, draft, unusable: NodeSet::default(), copies: 0 }
+    }
+
+    /// Whether the target is a replica that can't be on the node to which a follower is pinned, usually because a sibling is there. With
+    /// the pin, the follower's scores would not count at all. The replica would move, and return with the next decision that has no pins.
+    fn is_pinned_out_of_reach(&self, step: MergeStep) -> bool {
+        let (cluster, target) = (&self.run.cluster, self.merge.target);
+        if self.run.precautions.pins.is_empty() || step.via.is_none() || !cluster[cluster.top_of(target)].is_clone() {
+            return false;
+        }
+        let first_member = cluster[step.source].children.first().filter(|_| cluster[step.source].is_group());
+        !self.leaves_some(&self.own_scores(MergeStep { source: first_member.copied().unwrap_or(step.source), ..step }))
     }
 
     fn finish(mut self) -> TableDraft {
@@ -273,7 +289,7 @@ impl<'r, 'c> MergeWalk<'r, 'c> {
     }
 
     fn own_scores(&self, step: MergeStep) -> Vec<Score> {
-        let scores = |via| own_scores(self.run, self.merge.target, step.source, via, step.approach.factor);
+        let scores = |via| own_scores(self.run, self.merge.target, step.source, via, step.approach.factor, self.heeds_pins);
         step.via.map(scores).unwrap_or_default()
     }
 

@@ -114,7 +114,7 @@ impl FleetPlanner {
         for (.., at, component) in order {
             let model = components[component].1;
             let mut unit = model.units[at].clone();
-            unit.may_displace = !blocked.contains(&model.labels[at].name);
+            unit.may_displace &= !blocked.contains(&model.labels[at].name);
             for partner in &mut unit.partners {
                 partner.unit = numbers[component][partner.unit];
             }

@@ -8,7 +8,8 @@ use smol_str::SmolStr;
 
 use super::super::fleet::{Amounts, Fleet, UnitKind};
 use super::super::ledger::Ledger;
-use super::super::modelling::is_misleading;
+use super::super::modelling::{earlier_members, is_misleading};
+use super::super::stranded_followers;
 use super::FleetPlanner;
 use super::choices::Choice;
 use super::hosts::has_same_state;
@@ -64,6 +65,10 @@ impl Prepared<'_> {
         let placed = self.schedule.with_promotions_first(placed.as_ref().unwrap_or(self.schedule), ledger).or(placed);
         // The units have to be placed again for these primaries, and the planner keeps only one model of each component.
         if placed.as_ref().is_some_and(|placed| !self.schedule.other_primaries(self.fleet, placed).is_empty()) {
+            return None;
+        }
+        // Which other primary has room for its followers depends on all components.
+        if !stranded_followers::all(&self.schedule.run, &placed.as_ref().unwrap_or(self.schedule).run).is_empty() {
             return None;
         }
         let revised = self.schedule.revised_by(placed, &[Schedule::with_held_stops]);
@@ -201,9 +206,6 @@ pub(super) fn depends_on_others(fleet: &Fleet<'_>, excerpt: &Excerpt, run: &Sche
 
 /// Whether an earlier member of a primitive's group has no node, and no room could give it one.
 fn follows_stopped_member(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
-    let Some(group) = run[leaf].parent.filter(|&group| run[group].group().is_some_and(|group| group.collocated)) else {
-        return false;
-    };
-    let mut earlier = run[group].children.iter().take_while(|&&member| member != leaf);
-    earlier.any(|&member| run[member].managed && run[member].assigned.is_none() && !run.is_crowded_out(member))
+    earlier_members(&run.cluster, leaf)
+        .any(|member| run[member].managed && run[member].assigned.is_none() && !run.is_crowded_out(member))
 }

@@ -57,7 +57,7 @@ impl<'s> FleetTrials<'s> {
             let is_final = fleet.units.is_empty() && (self.policy == Policy::Pacemaker || !schedule.may_need_precautions());
             return (is_alone && is_final).then(|| read(&schedule));
         }
-        let is_placed = cluster.resources.iter().all(|(id, at)| !at.is_primitive() || cluster.competes(id) || !at.managed);
+        let is_placed = cluster.resources.iter().all(|(id, at)| !at.is_primitive() || cluster.gets_assignment(id) || !at.managed);
         let is_in_unit = |id| fleet.units.iter().flat_map(|unit| unit.parts.iter()).any(|part| part.leaf == id);
         // Anything else is placed by the loads of the nodes, unless it is sticky.
         let stays = |(id, at): (_, &Resource)| !at.is_primitive() || is_in_unit(id) || at.active_on == at.assigned.as_slice();
