@@ -1,6 +1,7 @@
 """A healthy service preempts nothing for a preference when the cluster decides again in the middle of its restart.
 
-Situation: web prefers n2, which batch fills. It is restarted for a new parameter. The coordinator crashes during its stop.
+Situation: web prefers n2, which batch fills. It is restarted for a new parameter. The coordinator crashes during
+its stop.
 Right result: web starts on n1 again, and batch goes on.
 Rules: NODE-70, NODE-90.
 """

@@ -1,7 +1,7 @@
 """A service preempts nothing for a preference, but does when it must leave its node.
 
-Situation: web gets a preference for n2, which batch fills. It is restarted for a new parameter, and crashes. At last its
-node goes into standby.
+Situation: web gets a preference for n2, which batch fills. It is restarted for a new parameter, and crashes. At last
+its node goes into standby.
 Right result: batch runs until the standby, and then gives way.
 Rules: NODE-70, NODE-92.
 """
