@@ -112,7 +112,7 @@ fn a_replica_without_needs_restarts_on_its_node() {
 }
 
 #[test]
-fn a_group_that_prefers_the_primary_does_not_take_the_room_of_a_follower() {
+fn a_group_that_prefers_the_primary_does_not_take_the_room_of_a_running_follower() {
     let text = "
         node a attributes master-disk=10 utilization cpu=7
         node b attributes master-disk=10 utilization cpu=7
@@ -124,11 +124,13 @@ fn a_group_that_prefers_the_primary_does_not_take_the_room_of_a_follower() {
         primitive web ocf:my:service op monitor interval=10s utilization cpu=2
         primitive address ocf:my:service utilization cpu=3
         primitive server ocf:my:service utilization cpu=3
-        group site address server
+        group site address server meta target-role=Stopped
         colocation with-site 500: site disks:Promoted
         colocation with-web inf: web disks:Promoted
         colocation with-mail 500: mail site";
     let mut world = started(text, &NODES);
+    let work = world.change(Change::start("site"));
+    assert!(!work.iter().any(|step| step.starts_with("stop web")), "{work:#?}");
     assert_eq!(world.cluster.status().notes.iter().filter(|note| note.to_string().contains("is kept")).count(), 0);
     let home = world.machines.primaries("disk")[0].to_owned();
     assert_eq!(world.machines.nodes_of("web"), [&home]);
