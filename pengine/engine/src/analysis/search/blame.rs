@@ -1,7 +1,7 @@
 //! Which changes end a cause.
 
 use super::ties::{Ties, is_device};
-use crate::analysis::careful::{CORDON, MAKE_ROOM, PREEMPTION};
+use crate::analysis::careful::{CORDON, MAKE_ROOM};
 use crate::analysis::explain::{
     Chain, Change, Fact, MainCause, Measure, NewConstraint, NodeEvent, Obstacle, SettingPlace, ValueList,
 };
@@ -33,7 +33,7 @@ fn ends(ties: &Ties<'_>, step: &Measure, fact: &Fact) -> bool {
             node == own
         }
         (Fact::Obstacle { .. } | Fact::Colocation { .. } | Fact::NoNodeApart { .. }, Measure::SetOption { name, .. })
-            if name == MAKE_ROOM || name == PREEMPTION =>
+            if name == MAKE_ROOM =>
         {
             true
         }

@@ -7,7 +7,7 @@ use super::repairs::SWITCHES;
 use super::ties::{Ties, below, failures, ids_in, is_device};
 use super::{Act, Aim};
 use crate::agent::{Need, SecretNames, has_need};
-use crate::analysis::careful::{MAKE_ROOM, PREEMPTION};
+use crate::analysis::careful::MAKE_ROOM;
 use crate::analysis::explain::{Change, Condition, Measure, ValueList};
 use crate::cib::names_in;
 use crate::cib::{
@@ -156,11 +156,8 @@ fn of_options(ties: &Ties<'_>) -> Vec<Candidate> {
     // A watchdog counts only with a timeout.
     let watchdog = KnownOption::named("fencing-watchdog-timeout").filter(|_| ties.cluster.options.have_watchdog);
     let mut found = Vec::new();
-    // Preemption is allowed by default, and to forbid it starts nothing.
-    let of_room = [Some(MAKE_ROOM), set.iter().any(|&(name, _)| name == PREEMPTION).then_some(PREEMPTION)];
-    let is_any_down = ties.course.places.values().any(BTreeMap::is_empty);
-    let of_room = of_room.into_iter().flatten().filter(|_| is_any_down).filter_map(KnownOption::named);
-    for option in SCHEDULER_OPTIONS.iter().filter(|option| !OWN_OPTIONS.contains(&option.name)).chain(watchdog).chain(of_room) {
+    let make_room = KnownOption::named(MAKE_ROOM).filter(|_| ties.course.places.values().any(BTreeMap::is_empty));
+    for option in SCHEDULER_OPTIONS.iter().filter(|option| !OWN_OPTIONS.contains(&option.name)).chain(watchdog).chain(make_room) {
         let present = option.names().find_map(|name| set.iter().find(|(own, _)| *own == name));
         let (name, present) = present.map_or((option.name, None), |&(name, value)| (name, Some(value)));
         // Another strategy of placement upsets all ties, and so helps by chance.
