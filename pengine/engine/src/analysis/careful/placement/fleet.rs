@@ -70,7 +70,7 @@ pub(super) struct Unit {
     pub migrates: bool,
     /// Another resource would restart with it.
     pub is_ordered_first: bool,
-    /// It is no clone, and another unit would follow it to a new node, or might stop with it.
+    /// Another unit would move or stop with it. This is never set for a clone.
     pub is_followed: bool,
     /// Healthy instances may be moved or stopped for it.
     pub may_displace: bool,

@@ -64,7 +64,7 @@ pub(super) fn earlier_members(cluster: &Cluster, leaf: ResourceId) -> impl Itera
     group.into_iter().flat_map(|group| &cluster[group].children).copied().take_while(move |&member| member != leaf)
 }
 
-/// Whether no room could give a node to a single primitive.
+/// Whether a single primitive is disabled or banned from all nodes, so that more room would not help it.
 fn is_banned_everywhere(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
     run.cluster.is_single(leaf)
         && run[leaf].managed

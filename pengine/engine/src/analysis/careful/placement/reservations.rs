@@ -8,10 +8,10 @@ use super::modelling::{earlier_members, foreseen_node};
 use crate::cib::Score;
 use crate::model::{Cluster, Colocation, NodeId, ResourceId, Role, SchedulerState};
 
-/// A follower gets room beside a primary only over so many colocations. That also ends a circle of them.
+/// The longest chain of colocations that may lead from a follower to a primary. The limit also ends the search in a circle.
 const MOST_LINKS: usize = 8;
 
-/// `assigned` is the node of the primitive's stored assignment.
+/// The node on which the placer keeps room for a primitive, if any. `assigned` is the node of the primitive's stored assignment.
 pub(super) fn reserved_node(
     run: &SchedulerState<'_>,
     leaf: ResourceId,

@@ -67,7 +67,7 @@ impl Prepared<'_> {
         if placed.as_ref().is_some_and(|placed| !self.schedule.other_primaries(self.fleet, placed).is_empty()) {
             return None;
         }
-        // Which other primary has room for its followers depends on all components.
+        // Only a whole plan can tell which other replica has room for these followers.
         if !stranded_followers::all(&self.schedule.run, &placed.as_ref().unwrap_or(self.schedule).run).is_empty() {
             return None;
         }
