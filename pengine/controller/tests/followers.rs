@@ -111,24 +111,39 @@ fn a_replica_without_needs_restarts_on_its_node() {
     assert_eq!(world.machines.nodes_of("disk"), ["a", "b"]);
 }
 
+/// `web` has to run beside the primary, `site` would like to, and a node has room for only one of them.
+fn rivals(meta: &str) -> World {
+    let text = format!(
+        "node a attributes master-disk=10 utilization cpu=7
+         node b attributes master-disk=10 utilization cpu=7
+         node c attributes master-disk=10 utilization cpu=7
+         property placement-strategy=minimal fencing-enabled=false
+         primitive disk ocf:my:database op monitor interval=10s role=Promoted op monitor interval=11s utilization cpu=1
+         clone disks disk meta promotable=true clone-max=2
+         primitive mail ocf:my:service utilization cpu=1
+         primitive web ocf:my:service op monitor interval=10s utilization cpu=2
+         primitive address ocf:my:service utilization cpu=3
+         primitive server ocf:my:service utilization cpu=3
+         group site address server {meta}
+         colocation with-site 500: site disks:Promoted
+         colocation with-web inf: web disks:Promoted
+         colocation with-mail 500: mail site"
+    );
+    started(&text, &NODES)
+}
+
+#[test]
+fn at_a_cold_start_the_follower_that_has_no_other_node_gets_the_room() {
+    for meta in ["", "meta priority=5"] {
+        let world = rivals(meta);
+        assert_eq!(world.machines.nodes_of("web"), world.machines.primaries("disk"), "{meta}");
+        assert_eq!(world.cluster.status().problems, [], "{meta}");
+    }
+}
+
 #[test]
 fn a_group_that_prefers_the_primary_does_not_take_the_room_of_a_running_follower() {
-    let text = "
-        node a attributes master-disk=10 utilization cpu=7
-        node b attributes master-disk=10 utilization cpu=7
-        node c attributes master-disk=10 utilization cpu=7
-        property placement-strategy=minimal fencing-enabled=false
-        primitive disk ocf:my:database op monitor interval=10s role=Promoted op monitor interval=11s utilization cpu=1
-        clone disks disk meta promotable=true clone-max=2
-        primitive mail ocf:my:service utilization cpu=1
-        primitive web ocf:my:service op monitor interval=10s utilization cpu=2
-        primitive address ocf:my:service utilization cpu=3
-        primitive server ocf:my:service utilization cpu=3
-        group site address server meta target-role=Stopped
-        colocation with-site 500: site disks:Promoted
-        colocation with-web inf: web disks:Promoted
-        colocation with-mail 500: mail site";
-    let mut world = started(text, &NODES);
+    let mut world = rivals("meta target-role=Stopped");
     let work = world.change(Change::start("site"));
     assert!(!work.iter().any(|step| step.starts_with("stop web")), "{work:#?}");
     assert_eq!(world.cluster.status().notes.iter().filter(|note| note.to_string().contains("is kept")).count(), 0);
@@ -136,4 +151,61 @@ fn a_group_that_prefers_the_primary_does_not_take_the_room_of_a_running_follower
     assert_eq!(world.machines.nodes_of("web"), [&home]);
     world.machines.crash("web", &home);
     assert_eq!(world.run_for(secs(60)), [format!("stop web on {home}"), format!("start web on {home}")]);
+}
+
+/// The primary and `mail` run on a, and `site`, which prefers to be beside the primary, on c.
+fn with_optional_follower(room_on_b: u32) -> World {
+    let text = format!(
+        "node a attributes master-disk=10 utilization cpu=6
+         node b attributes master-disk=10 utilization cpu={room_on_b}
+         node c attributes master-disk=10 utilization cpu=6
+         property placement-strategy=balanced fencing-enabled=false
+         rsc_defaults resource-stickiness=1
+         primitive disk ocf:my:database op monitor interval=10s role=Promoted op monitor interval=11s utilization cpu=1
+         clone disks disk meta promotable=true
+         primitive mail ocf:my:service op monitor interval=10s utilization cpu=2
+         primitive address ocf:my:service op monitor interval=10s utilization cpu=2
+         primitive server ocf:my:service op monitor interval=10s utilization cpu=2
+         group site address server
+         colocation with-site 50: site disks:Promoted
+         colocation with-mail inf: mail disks:Promoted
+         location primary-on-a disks role=Promoted 5: a
+         location site-not-on-a site -inf: a"
+    );
+    let mut world = started(&text, &["a", "c"]);
+    world.after(Event::members(NODES, true));
+    assert_eq!([world.machines.primaries("disk"), world.machines.nodes_of("mail")], [["a"], ["a"]]);
+    world
+}
+
+#[test]
+fn a_primary_does_not_move_for_an_optional_follower_that_has_no_room_there() {
+    let mut world = with_optional_follower(4);
+    assert_eq!(world.change(Change::move_to("site", "b")), [""; 0]);
+    assert_eq!(world.run_for(secs(2000)), [""; 0]);
+}
+
+#[test]
+fn an_optional_follower_moves_alone_if_the_primary_would_take_its_room() {
+    let mut world = with_optional_follower(6);
+    world.change(Change::move_to("site", "b"));
+    assert_eq!([world.machines.primaries("disk"), world.machines.nodes_of("mail")], [["a"], ["a"]]);
+    assert_eq!(world.machines.nodes_of("server"), ["b"]);
+    assert_eq!(world.run_for(secs(2000)), [""; 0]);
+}
+
+#[test]
+fn a_primary_moves_with_an_optional_follower_if_all_fit() {
+    let mut world = with_optional_follower(7);
+    world.change(Change::move_to("site", "b"));
+    let nodes = [world.machines.primaries("disk"), world.machines.nodes_of("mail"), world.machines.nodes_of("server")];
+    assert_eq!(nodes, [["b"], ["b"], ["b"]]);
+}
+
+#[test]
+fn a_better_replica_is_promoted_although_an_optional_follower_has_no_room_there() {
+    let mut world = with_optional_follower(4);
+    world.change(Change::move_to("site", "b"));
+    world.change(Change::attribute("b", "master-disk", Some("1000")));
+    assert_eq!([world.machines.primaries("disk"), world.machines.nodes_of("mail")], [["b"], ["b"]]);
 }

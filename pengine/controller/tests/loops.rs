@@ -22,25 +22,23 @@ colocation with-mail 500: mail site
 colocation with-web inf: web disks:Promoted
 ";
 
-/// `site` prefers the node of the primary, where `mail` has to be, and where only one of them has room.
+/// `site` has to run beside the primary and prefers b, where it has no room. `mail` prefers the primary's node, but doesn't fit beside it.
 const CROWDED: &str = "
 node a attributes master-disk=10 utilization cpu=6
-node b attributes master-disk=10 utilization cpu=6
-node c attributes master-disk=10 utilization cpu=6
+node b attributes master-disk=10 utilization cpu=4
+node c attributes master-disk=10 utilization cpu=5
 property placement-strategy=balanced fencing-enabled=false make-room=true
 rsc_defaults resource-stickiness=1
 primitive disk ocf:my:database op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted utilization cpu=1
 clone disks disk meta promotable=true
-primitive mail ocf:my:service op monitor interval=10s utilization cpu=2
-primitive web ocf:my:service op monitor interval=10s utilization cpu=1 meta priority=6
-primitive address ocf:my:service op monitor interval=10s utilization cpu=2
-primitive server ocf:my:service op monitor interval=10s utilization cpu=2
-group site address server
-colocation with-site 50: site disks:Promoted
-order after-site Mandatory: disks:promote site:start
-colocation with-mail inf: mail disks:Promoted
+primitive mail ocf:my:service op monitor interval=10s utilization cpu=3
+primitive address ocf:my:service op monitor interval=10s utilization cpu=3
+primitive server ocf:my:service op monitor interval=10s utilization cpu=1
+group site address server meta priority=5
+colocation with-site inf: site disks:Promoted
+colocation with-mail 500: mail disks:Promoted
 order after-mail Mandatory: disks:promote mail:start
-location place-web web -inf: a
+location place-site site 50: b
 ";
 
 fn at_rest() -> World {

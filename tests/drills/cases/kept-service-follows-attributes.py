@@ -11,23 +11,21 @@ SECONDS = 60
 CANNOT_BEAR = {"busy-site": "the loop depends on how many services each node has"}
 CONFIG = """
 node 1: n1 attributes master-db=10 utilization cpu=6
-node 2: n2 attributes master-db=10 utilization cpu=6
-node 3: n3 attributes master-db=10 utilization cpu=6
+node 2: n2 attributes master-db=10 utilization cpu=4
+node 3: n3 attributes master-db=10 utilization cpu=5
 primitive power stonith:fence_drill params pcmk_host_list="n1 n2 n3"
 property placement-strategy=balanced make-room=true cluster-recheck-interval=2s node-health-strategy=migrate-on-red
 rsc_defaults resource-stickiness=1
 primitive db ocf:drill:Trace op monitor interval=3s role=Promoted op monitor interval=4s utilization cpu=1
 clone dbs db meta promotable=true
-primitive mail ocf:drill:Trace op monitor interval=5s utilization cpu=2
-primitive web ocf:drill:Trace op monitor interval=5s utilization cpu=1 meta priority=6
-primitive address ocf:drill:Trace op monitor interval=5s utilization cpu=2
-primitive server ocf:drill:Trace op monitor interval=5s utilization cpu=2
-group site address server
-colocation with-site 50: site dbs:Promoted
-order after-site Mandatory: dbs:promote site:start
-colocation with-mail inf: mail dbs:Promoted
+primitive mail ocf:drill:Trace op monitor interval=5s utilization cpu=3
+primitive address ocf:drill:Trace op monitor interval=5s utilization cpu=3
+primitive server ocf:drill:Trace op monitor interval=5s utilization cpu=1
+group site address server meta priority=5
+colocation with-site inf: site dbs:Promoted
+colocation with-mail 500: mail dbs:Promoted
 order after-mail Mandatory: dbs:promote mail:start
-location place-web web -inf: n1
+location place-site site 50: n2
 location connected site rule -1000: defined link and link eq down
 """
 

@@ -2,7 +2,7 @@
 
 use rustc_hash::{FxHashMap, FxHashSet};
 
-use super::careful::is_of_pengined;
+use super::careful::Policy;
 use crate::model::{ActionId, ActionKey, Task};
 use crate::plan::selection::progress::Progress;
 use crate::schedule::Schedule;
@@ -35,9 +35,9 @@ impl Schedule<'_> {
         all
     }
 
-    /// One or the other, according to the cluster manager that has written the CIB.
+    /// One or the other, according to the policy of the cluster.
     pub(crate) fn actions_that_never_run(&self) -> Stuck {
-        if is_of_pengined(self.run.cib) { self.stuck_or_futile_actions() } else { self.stuck_actions() }
+        if Policy::of(self.run.cib) == Policy::Careful { self.stuck_or_futile_actions() } else { self.stuck_actions() }
     }
 
     /// The numbers of the stops that would take a healthy resource down for a restart that can't be completed.

@@ -72,6 +72,11 @@ impl Cluster {
         self[node].utilization.get(capacity).map_or(0, |text| amount(text).into())
     }
 
+    /// The colocations in which a primitive, or what it is in, is the dependent.
+    pub fn colocations_of(&self, leaf: ResourceId) -> impl Iterator<Item = &Colocation> {
+        self.ancestry(leaf).flat_map(|own| &self[own].this_with).map(|&id| &self[id])
+    }
+
     /// The primitives at the other ends of some colocations of a primitive, or of what it is in.
     pub fn colocated(&self, leaf: ResourceId, is_meant: fn(&Colocation) -> bool) -> impl Iterator<Item = ResourceId> {
         let others = self.ancestry(leaf).flat_map(move |own| {
@@ -194,6 +199,11 @@ impl<'c> SchedulerState<'c> {
     pub fn score_if_available(&self, leaf: ResourceId, node: NodeId) -> Option<Score> {
         let own = self.own_scores.as_ref()?;
         own.rows.get(leaf.index() * own.nodes + node.index()).copied().filter(|score| !score.is_negative())
+    }
+
+    /// Whether a primitive is neither disabled nor banned from all nodes.
+    pub fn is_wanted(&self, leaf: ResourceId) -> bool {
+        self.cluster.nodes.ids().any(|node| self.score_if_available(leaf, node).is_some())
     }
 
     /// Whether other resources may be the reason why a primitive has got no node.

@@ -50,7 +50,7 @@ fn foreseen_in_role(run: &SchedulerState<'_>, resource: ResourceId, role: Option
 /// Whether a primitive follows a primary that the placer expects on another node than the scheduler's own run.
 pub(super) fn follows_other_primaries(run: &SchedulerState<'_>, leaf: ResourceId, others: &OtherPrimaries) -> bool {
     let cluster = &run.cluster;
-    let colocations = cluster.ancestry(leaf).flat_map(|own| &cluster[own].this_with).map(|&id| &cluster[id]);
+    let colocations = cluster.colocations_of(leaf);
     let mut clones = colocations.filter(|at| at.primary_role == Some(Role::Promoted)).map(|at| cluster.top_of(at.primary));
     clones.any(|clone| nodes_in_role(run, clone, Some(Role::Promoted), others) != promoted_in(run, &cluster[clone].id))
 }
@@ -59,8 +59,8 @@ pub(super) fn follows_other_primaries(run: &SchedulerState<'_>, leaf: ResourceId
 fn role_colocations<'c>(fleet: &Fleet<'c>) -> impl Iterator<Item = &'c Colocation> {
     let cluster = fleet.cluster;
     let parts = fleet.units.iter().filter(|unit| unit.kind != UnitKind::Reserved).flat_map(|unit| unit.parts.iter());
-    let colocations = parts.flat_map(|part| cluster.ancestry(part.leaf)).flat_map(|own| &cluster[own].this_with);
-    colocations.map(|&id| &cluster[id]).filter(|at| at.primary_role.is_some() && at.dependent_role.is_none())
+    let colocations = parts.flat_map(|part| cluster.colocations_of(part.leaf));
+    colocations.filter(|at| at.primary_role.is_some() && at.dependent_role.is_none())
 }
 
 /// The nodes on which a run promotes a clone. A run with pins may have further instances, so the clone is found by its name.

@@ -16,6 +16,7 @@ mod by_component;
 mod detour;
 mod fleet;
 mod followed_primaries;
+mod futile_switchovers;
 mod keeping;
 mod late_notifications;
 mod ledger;
@@ -118,10 +119,11 @@ impl Schedule<'_> {
     pub(super) fn placed(&self) -> Option<Self> {
         self.run.own_scores.as_ref()?;
         let placed = self.placed_once();
+        let placed = self.without_futile_switchovers(placed.as_ref().unwrap_or(self)).or(placed);
         self.with_primaries_for_followers(placed.as_ref().unwrap_or(self)).or(placed)
     }
 
-    /// The same without a trial of other primaries for followers that have no room.
+    /// The same without the trials of other primaries for followers that have no room.
     fn placed_once(&self) -> Option<Self> {
         if !self.needs_placer() {
             return None;

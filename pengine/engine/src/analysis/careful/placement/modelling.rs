@@ -66,10 +66,7 @@ pub(super) fn earlier_members(cluster: &Cluster, leaf: ResourceId) -> impl Itera
 
 /// Whether a single primitive is disabled or banned from all nodes, so that more room would not help it.
 fn is_banned_everywhere(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
-    run.cluster.is_single(leaf)
-        && run[leaf].managed
-        && run[leaf].assigned.is_none()
-        && run.cluster.nodes.ids().all(|node| run.score_if_available(leaf, node).is_none())
+    run.cluster.is_single(leaf) && run[leaf].managed && run[leaf].assigned.is_none() && !run.is_wanted(leaf)
 }
 
 /// Whether a run has displaced a primitive that the scheduler places, or a replica whose role others follow. The placer takes their nodes

@@ -55,8 +55,7 @@ pub(super) fn has_futile_preferences(ledger: &Ledger<'_>) -> bool {
 
 /// Whether the preferences of a unit may be why a primary changes. Without a pin, one that can't start would move it in vain.
 fn sways_primary(cluster: &Cluster, unit: &Unit) -> bool {
-    let owners = unit.parts.iter().flat_map(|part| cluster.ancestry(part.leaf));
-    let colocations = owners.flat_map(|own| &cluster[own].this_with).map(|&id| &cluster[id]);
+    let colocations = unit.parts.iter().flat_map(|part| cluster.colocations_of(part.leaf));
     let mut instances = colocations.filter(|at| at.primary_role.is_some()).flat_map(|at| cluster.leaves(at.primary));
     instances.any(|leaf| (cluster[leaf].role == Role::Promoted) != (cluster[leaf].next_role == Role::Promoted))
 }
@@ -99,7 +98,8 @@ fn pin_unit(ledger: &Ledger<'_>, at: usize, precautions: &mut Precautions) {
     }
 }
 
-/// Keeps the primitives that the scheduler places off the nodes where they would take room from others, or meet a partner.
+/// Keeps the primitives that the scheduler places off the nodes where they would take room from others, or meet a partner. A disabled
+/// one gets no bans, because they would only sway the choice of a primary that it follows.
 fn limit_others(ledger: &Ledger<'_>, run: &SchedulerState<'_>, precautions: &mut Precautions) {
     let cluster = ledger.fleet.cluster;
     let mut open: BTreeMap<&str, BTreeSet<NodeId>> = BTreeMap::new();
@@ -113,7 +113,7 @@ fn limit_others(ledger: &Ledger<'_>, run: &SchedulerState<'_>, precautions: &mut
                 .insert(cluster[leaf].xml_id.clone(), Pin { nodes: names(cluster, [target]), reason: PinReason::Migrating });
         } else if let Some(node) = ledger.nodes_of(at).find(|&node| has_regained_room(cluster, leaf, node)) {
             precautions.pins.insert(cluster[leaf].xml_id.clone(), Pin { nodes: names(cluster, [node]), reason: PinReason::Fits });
-        } else if cluster[leaf].managed && cluster.bundle_of(leaf).is_none() && is_wanted(run, leaf) {
+        } else if cluster[leaf].managed && cluster.bundle_of(leaf).is_none() && run.is_wanted(leaf) {
             if let Some(node) = ledger.nodes_of(at).next().filter(|_| cluster.is_single(leaf)) {
                 precautions.reservations.insert(cluster[leaf].id.clone(), cluster[node].name.clone());
             }
@@ -134,11 +134,6 @@ fn limit_others(ledger: &Ledger<'_>, run: &SchedulerState<'_>, precautions: &mut
     }
 }
 
-/// Whether a primitive could run if it had room. The bans of one that is disabled would only sway the choice of a primary that it follows.
-fn is_wanted(run: &SchedulerState<'_>, leaf: ResourceId) -> bool {
-    run.cluster.nodes.ids().any(|node| run.score_if_available(leaf, node).is_some())
-}
-
 /// Whether a reservation is for a primitive that the scheduler's own run has left down. Without a pin, others would take its room again.
 fn has_regained_room(cluster: &Cluster, leaf: ResourceId, reserved: NodeId) -> bool {
     cluster.is_single(leaf) && cluster[leaf].assigned.is_none() && !cluster[leaf].active_on.contains(&reserved)
@@ -153,8 +148,7 @@ fn is_below_blocked_member(cluster: &Cluster, leaf: ResourceId) -> bool {
 
 /// Whether a primitive must run with a single one that can stay on its node.
 fn follows_staying_resource(cluster: &Cluster, leaf: ResourceId) -> bool {
-    let colocations = cluster.ancestry(leaf).flat_map(|own| &cluster[own].this_with).map(|&id| &cluster[id]);
-    let mut primaries = colocations.filter(|at| at.keeps_together()).flat_map(|at| cluster.leaves(at.primary));
+    let mut primaries = cluster.colocations_of(leaf).filter(|at| at.keeps_together()).flat_map(|at| cluster.leaves(at.primary));
     primaries
         .any(|other| cluster.is_single(other) && cluster.healthy_node(other).is_some_and(|node| cluster[node].is_available()))
 }

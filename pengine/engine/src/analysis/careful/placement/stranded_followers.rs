@@ -6,7 +6,7 @@ use super::MAKE_ROOM;
 use super::followed_primaries::promoted_in;
 use super::reservations::follows_primary;
 use crate::cib::is_true;
-use crate::model::{Cluster, NodeId, Places, ResourceId, Role, SchedulerState};
+use crate::model::{Cluster, NodeId, ResourceId, Role, SchedulerState};
 use crate::schedule::Schedule;
 
 /// A clone that is about to get a primary, and whose followers have no room there.
@@ -33,7 +33,7 @@ pub(super) fn all(first: &SchedulerState<'_>, placed: &SchedulerState<'_>) -> Ve
 }
 
 /// The primitives of a resource, and all that must share their node.
-fn with_followers(cluster: &Cluster, resource: ResourceId) -> BTreeSet<ResourceId> {
+pub(super) fn with_followers(cluster: &Cluster, resource: ResourceId) -> BTreeSet<ResourceId> {
     let (mut found, mut open) = (BTreeSet::new(), cluster.leaves(resource));
     while let Some(leaf) = open.pop() {
         if found.insert(leaf) {
@@ -98,7 +98,7 @@ fn places_more(new: &Cluster, old: &Cluster) -> bool {
 impl Schedule<'_> {
     /// The decision with other primaries, if it lets followers run that `placed` leaves down.
     pub(super) fn with_primaries_for_followers(&self, placed: &Self) -> Option<Self> {
-        let (cluster, mut fixed, mut best) = (&placed.run.cluster, Places::new(), None::<Self>);
+        let (cluster, mut fixed, mut best) = (&placed.run.cluster, placed.run.precautions.fixed_primaries.clone(), None::<Self>);
         for stranded in all(&self.run, &placed.run) {
             for node in stranded.promising_nodes(cluster) {
                 let mut primaries = fixed.clone();

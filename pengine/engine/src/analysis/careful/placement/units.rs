@@ -12,7 +12,7 @@ use super::fleet::{Amounts, Fleet, Home, Part, Partition, Partner, Spread, Unit,
 use super::followed_primaries::{OtherPrimaries, follows_other_primaries, nodes_in_role};
 use super::modelling::{Modelled, Set};
 use super::rebalance;
-use super::reservations::{is_only_one_crowded_out, reserved_node};
+use super::reservations::{contested_nodes, is_only_one_crowded_out, reserved_node};
 use super::scores::{Row, Rows};
 use crate::analysis::record::FAILED_START;
 use crate::cib::Score;
@@ -56,9 +56,10 @@ impl<'c> Fleet<'c> {
         for &clone in &modelled.clones {
             builder.add_clone(clone);
         }
+        let contested = contested_nodes(run, primaries);
         for leaf in cluster.resources.ids().filter(|&leaf| cluster[leaf].is_primitive()) {
             if !builder.modelled.contains(&leaf) {
-                builder.add_other(leaf);
+                builder.add_other(leaf, &contested);
             }
         }
         builder.add_partners();
@@ -183,15 +184,14 @@ impl<'c> Builder<'c, '_, '_> {
     fn add_clone(&mut self, clone: ResourceId) {
         let (run, cluster) = (self.run, self.cluster());
         let instances = Vec::from_iter(cluster[clone].children.iter().map(|&instance| cluster.leaves(instance)));
-        let is_allowed = |leaf: ResourceId| cluster.nodes.ids().any(|node| run.score_if_available(leaf, node).is_some());
         let is_wanted =
-            |leaves: &&Vec<ResourceId>| leaves.first().is_some_and(|&leaf| !cluster[leaf].removed && is_allowed(leaf));
+            |leaves: &&Vec<ResourceId>| leaves.first().is_some_and(|&leaf| !cluster[leaf].removed && run.is_wanted(leaf));
         let wanted = Vec::from_iter(instances.iter().filter(is_wanted));
         let Some(&first) = wanted.first() else { return };
         let mut parts = Vec::new();
         for (index, &leaf) in first.iter().enumerate() {
             let namesakes = Vec::from_iter(instances.iter().filter_map(|leaves| leaves.get(index).copied()));
-            if !namesakes.iter().any(|&leaf| !cluster[leaf].removed && is_allowed(leaf)) {
+            if !namesakes.iter().any(|&leaf| !cluster[leaf].removed && run.is_wanted(leaf)) {
                 break;
             }
             let mut scores = Vec::from_iter(cluster.nodes.ids().map(|node| replica_score(run, &namesakes, node)));
@@ -224,7 +224,7 @@ impl<'c> Builder<'c, '_, '_> {
     }
 
     /// A primitive that the scheduler places gets a reservation if it competes.
-    fn add_other(&mut self, leaf: ResourceId) {
+    fn add_other(&mut self, leaf: ResourceId, contested: &BTreeSet<NodeId>) {
         let cluster = self.cluster();
         if !cluster.competes(leaf) {
             for node in &cluster[leaf].active_on {
@@ -234,7 +234,7 @@ impl<'c> Builder<'c, '_, '_> {
         }
         let stored = self.stored.get(cluster[leaf].xml_id.as_str()).into_iter().flatten();
         let assigned = stored.filter(|(_, assignment)| assignment.claim.stays()).map(|&(node, _)| node).next();
-        let node = reserved_node(self.run, leaf, assigned, self.primaries);
+        let node = reserved_node(self.run, leaf, assigned, self.primaries, contested);
         let scores = cluster.nodes.ids().map(|other| (Some(other) == node).then_some(Score::ZERO)).collect();
         let part = self.part(leaf, scores, node.as_slice(), Vec::new());
         let mut unit = self.unit(UnitKind::Reserved, vec![part]);
@@ -303,7 +303,7 @@ impl<'c> Builder<'c, '_, '_> {
     fn follow_others(&self, leaf: ResourceId, scores: &mut Row) {
         let (run, cluster) = (self.run, self.cluster());
         let is_single = cluster.is_single(leaf);
-        for colocation in cluster.ancestry(leaf).flat_map(|own| &cluster[own].this_with).map(|&id| &cluster[id]) {
+        for colocation in cluster.colocations_of(leaf) {
             let is_inside = if is_single {
                 !cluster[colocation.primary].is_clone()
             } else {
