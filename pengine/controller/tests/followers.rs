@@ -51,6 +51,32 @@ fn among_equal_replicas_the_one_with_room_for_its_follower_is_promoted() {
 }
 
 #[test]
+fn a_banned_follower_takes_the_primary_to_the_equal_replica_that_has_room() {
+    for clone in CLONES {
+        let mut world = database([10, 10], clone, "");
+        world.change(Change::ban("app", "a"));
+        assert_eq!([world.machines.primaries("disk"), world.machines.nodes_of("app")], [["c"], ["c"]], "{clone}");
+    }
+}
+
+#[test]
+fn a_replica_with_a_lower_score_is_not_promoted_for_the_room_that_it_has() {
+    for clone in CLONES {
+        let mut world = database([20, 10], clone, "");
+        world.change(Change::standby("a", true));
+        assert_eq!(world.machines.primaries("disk"), ["b"], "{clone}");
+    }
+}
+
+#[test]
+fn a_healthy_primary_stays_if_its_follower_has_no_room_beside_a_better_replica() {
+    for clone in CLONES {
+        let mut world = database([20, 10], clone, "");
+        assert_eq!(world.change(Change::attribute("b", "master-disk", Some("5000"))), [""; 0], "{clone}");
+    }
+}
+
+#[test]
 fn a_replica_with_a_lower_score_is_not_promoted_for_a_follower_that_is_down() {
     for clone in CLONES {
         let mut world = database([20, 10], clone, "");
@@ -208,4 +234,21 @@ fn a_better_replica_is_promoted_although_an_optional_follower_has_no_room_there(
     world.change(Change::move_to("site", "b"));
     world.change(Change::attribute("b", "master-disk", Some("1000")));
     assert_eq!([world.machines.primaries("disk"), world.machines.nodes_of("mail")], [["b"], ["b"]]);
+}
+
+#[test]
+fn an_optional_follower_without_room_does_not_choose_the_next_primary() {
+    let mut world = with_optional_follower(4);
+    world.change(Change::move_to("site", "b"));
+    world.change(Change::stop("mail"));
+    world.change(Change::attribute("c", "master-disk", Some("30")));
+    assert_eq!(world.machines.primaries("disk"), ["c"]);
+}
+
+#[test]
+fn the_crash_of_a_follower_does_not_begin_a_futile_switchover() {
+    let mut world = with_optional_follower(6);
+    world.change(Change::move_to("site", "b"));
+    world.machines.crash("mail", "a");
+    assert_eq!(world.run_for(secs(60)), ["stop mail on a", "start mail on a"]);
 }

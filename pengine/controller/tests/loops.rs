@@ -22,23 +22,24 @@ colocation with-mail 500: mail site
 colocation with-web inf: web disks:Promoted
 ";
 
-/// `site` has to run beside the primary and prefers b, where it has no room. `mail` prefers the primary's node, but doesn't fit beside it.
+/// `web` prefers the node of `app`, where it has no room. Without stickiness, it would take the other two nodes in turn.
 const CROWDED: &str = "
-node a attributes master-disk=10 utilization cpu=6
-node b attributes master-disk=10 utilization cpu=4
-node c attributes master-disk=10 utilization cpu=5
-property placement-strategy=balanced fencing-enabled=false make-room=true
-rsc_defaults resource-stickiness=1
-primitive disk ocf:my:database op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted utilization cpu=1
-clone disks disk meta promotable=true
-primitive mail ocf:my:service op monitor interval=10s utilization cpu=3
-primitive address ocf:my:service op monitor interval=10s utilization cpu=3
-primitive server ocf:my:service op monitor interval=10s utilization cpu=1
-group site address server meta priority=5
-colocation with-site inf: site disks:Promoted
-colocation with-mail 500: mail disks:Promoted
-order after-mail Mandatory: disks:promote mail:start
-location place-site site 50: b
+node a attributes master-disk=10 utilization memory=8
+node b attributes master-disk=10 utilization memory=12
+node c attributes master-disk=10 utilization memory=10
+property placement-strategy=balanced fencing-enabled=false
+rsc_defaults resource-stickiness=0
+primitive disk ocf:my:database op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted utilization memory=2
+clone disks disk meta promotable=true clone-max=3
+primitive app ocf:my:service op monitor interval=10s utilization memory=4
+primitive mail ocf:my:service op monitor interval=10s utilization memory=4
+primitive batch ocf:my:service op monitor interval=10s utilization memory=6
+primitive web ocf:my:service op monitor interval=10s utilization memory=3
+colocation with-app inf: app disks:Promoted
+colocation with-batch -100: batch mail
+colocation with-web 50: web app
+location place-app app 1000: c
+location place-mail mail 100: c
 ";
 
 fn at_rest() -> World {
@@ -58,14 +59,14 @@ fn kept(world: &World) -> Vec<String> {
 fn a_loop_does_not_begin_and_the_status_says_so() {
     let mut world = World::new(&Config::from_crm(CROWDED).unwrap());
     world.after(Event::members(NODES, true));
-    assert!(kept(&world).iter().any(|note| note.contains("server is kept on")), "{:?}", kept(&world));
+    assert!(kept(&world).iter().any(|note| note.contains("web is kept on")), "{:?}", kept(&world));
     assert_eq!(world.cluster.status().problems, []);
     world.cluster = Controller::restore(&world.cluster.save(), world.now).unwrap();
     assert_eq!(world.run_for(secs(2000)), NOTHING);
-    let home = world.machines.nodes_of("server")[0].to_owned();
-    world.machines.crash("server", &home);
+    let home = world.machines.nodes_of("web")[0].to_owned();
+    world.machines.crash("web", &home);
     world.run_for(secs(60));
-    assert_eq!(world.machines.nodes_of("server").len(), 1);
+    assert_eq!(world.machines.nodes_of("web").len(), 1);
 }
 
 #[test]

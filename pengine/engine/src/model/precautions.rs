@@ -47,6 +47,8 @@ pub struct Precautions {
     pub next_primaries: Places,
     /// The nodes that win whatever their promotion scores, if they may be promoted at all, by clone.
     pub fixed_primaries: Places,
+    /// The ids of the optional colocations whose dependents have no say in the choice of a primary, because they would lack room there.
+    pub futile_colocations: BTreeSet<String>,
     /// The nodes on which a healthy primitive has an infinite stickiness, because it would otherwise move back and forth.
     pub kept_places: Places,
     /// No primitive loses its present node for lack of room. Such a run only tells the placer what resources prefer, and is never carried out.

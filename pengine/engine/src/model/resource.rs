@@ -201,6 +201,8 @@ pub struct Resource {
     pub priority: i32,
     /// The score that decides which instances are promoted first (INST-41).
     pub promotion_priority: i32,
+    /// The same without the preferences of the clone's dependents.
+    pub own_promotion_priority: i32,
     /// `critical`: its preferences may move the resources that it depends on.
     pub critical: bool,
     /// `notify`.
@@ -358,6 +360,7 @@ impl Resource {
             sets: Arc::new([]),
             priority: 0,
             promotion_priority: 0,
+            own_promotion_priority: 0,
             critical: true,
             notify: false,
             may_migrate: false,

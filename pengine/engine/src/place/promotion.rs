@@ -100,6 +100,7 @@ fn set_priority(run: &mut PlacementState<'_>, clone: ResourceId, instance: Resou
     }
     let is_promoted = run.cluster.next_role_of(instance) == Role::Promoted;
     let priority = run[instance].priority;
+    run[instance].own_promotion_priority = priority;
     run[instance].promotion_priority = if is_promoted { Score::INFINITY.value() } else { priority };
 }
 

@@ -16,7 +16,7 @@ mod by_component;
 mod detour;
 mod fleet;
 mod followed_primaries;
-mod futile_switchovers;
+mod futile_preferences;
 mod keeping;
 mod late_notifications;
 mod ledger;
@@ -119,8 +119,14 @@ impl Schedule<'_> {
     pub(super) fn placed(&self) -> Option<Self> {
         self.run.own_scores.as_ref()?;
         let placed = self.placed_once();
-        let placed = self.without_futile_switchovers(placed.as_ref().unwrap_or(self)).or(placed);
-        self.with_primaries_for_followers(placed.as_ref().unwrap_or(self)).or(placed)
+        let unswayed = self.without_futile_preferences(placed.as_ref().unwrap_or(self));
+        let placed = self.with_primaries_for_followers(placed.as_ref().unwrap_or(self)).or(placed);
+        let Some(unswayed) = unswayed else { return placed };
+        // Each round leaves out further colocations, which ends the recursion.
+        let unswayed = unswayed.placed().unwrap_or(unswayed);
+        // The switchover may be of use to another resource.
+        let is_worse = stranded_followers::places_more(&placed.as_ref().unwrap_or(self).run.cluster, &unswayed.run.cluster);
+        if is_worse { placed } else { Some(unswayed) }
     }
 
     /// The same without the trials of other primaries for followers that have no room.

@@ -6,7 +6,7 @@ use super::MAKE_ROOM;
 use super::followed_primaries::promoted_in;
 use super::reservations::follows_primary;
 use crate::cib::is_true;
-use crate::model::{Cluster, NodeId, ResourceId, Role, SchedulerState};
+use crate::model::{Cluster, NodeId, Places, ResourceId, Role, SchedulerState};
 use crate::schedule::Schedule;
 
 /// A clone that is about to get a primary, and whose followers have no room there.
@@ -44,21 +44,36 @@ pub(super) fn with_followers(cluster: &Cluster, resource: ResourceId) -> BTreeSe
     found
 }
 
-/// A primary that is promoted already stays, and a replica with a lower score may lack data.
+/// The nodes that could have the primary instead, if either run changes it. A healthy primary comes first, whatever its score, because it
+/// has all data. A replica with a lower score than the successor's may lack some.
 fn ties(first: &SchedulerState<'_>, placed: &SchedulerState<'_>, clone: ResourceId) -> Vec<NodeId> {
     let (cluster, instances) = (&placed.cluster, &placed[clone].children);
     let promoted = Vec::from_iter(instances.iter().copied().filter(|&at| cluster.next_role_of(at) == Role::Promoted));
     let [chosen] = promoted[..] else { return Vec::new() };
     let is_fixed = placed.precautions.fixed_primaries.contains_key(&cluster[clone].id);
-    if !cluster[clone].is_clone() || is_fixed || cluster.is_primary_in_place(chosen) {
+    if !cluster[clone].is_clone() || is_fixed {
         return Vec::new();
     }
     let (expected, mut nodes) = (promoted_in(first, &cluster[clone].id), Vec::new());
-    for &instance in instances.iter().filter(|&&instance| cluster[instance].priority >= cluster[chosen].priority) {
+    let is_expected =
+        |&instance: &ResourceId| cluster.single_assigned_node(instance).is_some_and(|node| expected.contains(&node));
+    let successor = if cluster.is_primary_in_place(chosen) {
+        instances.iter().copied().find(is_expected).filter(|&instance| instance != chosen)
+    } else {
+        Some(chosen)
+    };
+    let Some(successor) = successor else { return nodes };
+    for &instance in instances {
         let Some(node) = cluster.single_assigned_node(instance) else { continue };
         let is_healthy = cluster.leaves(instance).into_iter().all(|leaf| cluster.healthy_node(leaf) == Some(node));
-        let is_new_choice = if instance == chosen { !expected.contains(&node) } else { is_healthy };
-        nodes.extend(is_new_choice.then_some(node));
+        if cluster.is_primary_in_place(instance) {
+            if is_healthy && instance != chosen {
+                nodes.insert(0, node);
+            }
+        } else if cluster[instance].own_promotion_priority >= cluster[successor].own_promotion_priority {
+            let is_new_choice = if instance == successor { !expected.contains(&node) } else { is_healthy };
+            nodes.extend(is_new_choice.then_some(node));
+        }
     }
     nodes
 }
@@ -85,7 +100,7 @@ impl Stranded {
 }
 
 /// Whether one run places more instances than another one, and of no primitive fewer.
-fn places_more(new: &Cluster, old: &Cluster) -> bool {
+pub(super) fn places_more(new: &Cluster, old: &Cluster) -> bool {
     let mut gains: BTreeMap<&str, i64> = BTreeMap::new();
     for (cluster, gain) in [(new, 1), (old, -1)] {
         for (_, resource) in cluster.resources.iter().filter(|(_, at)| at.is_primitive() && at.assigned.is_some()) {
@@ -98,7 +113,7 @@ fn places_more(new: &Cluster, old: &Cluster) -> bool {
 impl Schedule<'_> {
     /// The decision with other primaries, if it lets followers run that `placed` leaves down.
     pub(super) fn with_primaries_for_followers(&self, placed: &Self) -> Option<Self> {
-        let (cluster, mut fixed, mut best) = (&placed.run.cluster, placed.run.precautions.fixed_primaries.clone(), None::<Self>);
+        let (cluster, mut fixed, mut best) = (&placed.run.cluster, Places::new(), None::<Self>);
         for stranded in all(&self.run, &placed.run) {
             for node in stranded.promising_nodes(cluster) {
                 let mut primaries = fixed.clone();

@@ -71,8 +71,11 @@ impl MergeStep {
 }
 
 impl Merge {
-    /// Merges the scores of the dependent of a colocation into the target's own table.
+    /// Merges the scores of the dependent of a colocation into the target's own table, unless the placer has found that futile.
     pub fn apply_dependent(self, run: &mut PlacementState<'_>, via: ColocationId) {
+        if run.precautions.futile_colocations.contains(&run[via].id) {
+            return;
+        }
         let (step, draft) = (MergeStep::first(run, run[via].dependent, via), TableDraft::of(run, self.target));
         self.begin(run, step, draft).put(run, self.target);
     }
