@@ -29,6 +29,7 @@ node b attributes master-disk=10 utilization memory=12
 node c attributes master-disk=10 utilization memory=10
 property placement-strategy=balanced fencing-enabled=false
 rsc_defaults resource-stickiness=0
+primitive power stonith:fence_ipmilan params pcmk_host_list=a,b,c
 primitive disk ocf:my:database op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted utilization memory=2
 clone disks disk meta promotable=true clone-max=3
 primitive app ocf:my:service op monitor interval=10s utilization memory=4

@@ -26,9 +26,11 @@ pub(super) fn own_scores(
     heeds_pins: bool,
 ) -> Vec<Score> {
     let colocation = &run[via];
-    // The lack of room for a resource that doesn't run is no reason to overrule an agent's promotion scores.
-    let is_idle_follower = run[target].promotable && !run.precautions.pins.is_empty() && !run.cluster.is_active(source);
-    let heeds_pin = heeds_pins && factor >= 1.0 && !is_idle_follower;
+    // A follower's lack of room is no reason to overrule an agent's promotion scores. Its pin counts only if it runs, and the placer has
+    // chosen its node, which is then that of the expected primary.
+    let is_settled = || run.cluster.is_active(source) && run.precautions.has_placed(&run[source].xml_id);
+    let is_loose_follower = run[target].promotable && !run.precautions.pins.is_empty() && !is_settled();
+    let heeds_pin = heeds_pins && factor >= 1.0 && !is_loose_follower;
     let best = BestScores::of(run, source, via, heeds_pin);
     let view = AttributeView::new(run, &colocation.attribute, target);
     let double_negative = factor < 0.0 && has_influence(run, colocation, colocation.primary);
