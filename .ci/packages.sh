@@ -28,7 +28,7 @@ build_debian_packages() {
 }
 
 step_packages() {
-  cargo package --workspace --exclude pengine-benches --exclude 'pengine-test*' --no-verify --allow-dirty --quiet
+  cargo package --workspace --exclude pengine-benches --exclude pengine-simulation --exclude 'pengine-test*' --no-verify --allow-dirty --quiet
   build_programs
   if has_dpkg; then
     build_debian_packages
