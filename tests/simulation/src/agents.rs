@@ -138,7 +138,7 @@ impl Machine {
 }
 
 impl World {
-    /// Gives an action of a resource a fault, on one node or with `None` on all. [`Call::action`] has the names of actions.
+    /// Gives an action of a resource a fault, on one node or with `None` on all. `Call::action` has the names of actions.
     pub fn fault(&mut self, node: impl Into<Option<u32>>, resource: &str, action: &str, fault: Fault) {
         let node = node.into();
         self.record(node.unwrap_or(0), Event::Note(format!("gets the fault {fault:?} for {resource} {action}")));

@@ -37,7 +37,7 @@ pub struct Site {
     pub boot_ms: Option<u64>,
     /// With a seed, agents, disks and daemons take random times. Without one, each action of an agent takes 20 ms.
     pub seed: Option<u64>,
-    /// The machines of [`remotes`](super::remotes) exist.
+    /// The machines of the module `remotes` exist.
     pub has_remotes: bool,
     /// The only daemon runs without corosync.
     pub is_standalone: bool,

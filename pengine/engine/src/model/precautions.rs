@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::Role;
 
-/// How the name of the transient attribute begins that stores a [`PlannedStart`] on its node. The primitive's id follows.
+/// How the name of the transient attribute begins that stores a planned start on its node. The primitive's id follows.
 pub const PLANNED_START: &str = "#planned-start-";
 
 /// How the name of the transient attribute begins that keeps a primitive on its node, to end a loop. The primitive's id follows.
