@@ -114,7 +114,10 @@ fn guessing_is_slowed_down() {
     assert_eq!([(); 4].map(|()| guess()), [401; 4]);
     // On a slow machine, the check of a password uses up a short wait. Each further failure doubles the wait.
     let wait = [2, 4, 8, 16, 32, 60].into_iter().find(|&seconds| {
-        let failed_at = pengine_testing::wait_for("end of the wait", || Some(Instant::now()).filter(|_| guess() == 401));
+        let failed_at = pengine_testing::wait_for("end of the wait", || {
+            let asked_at = Instant::now();
+            (guess() == 401).then_some(asked_at)
+        });
         failed_at.elapsed() < Duration::from_secs(seconds) / 2
     });
     assert_eq!(guess(), 429);
