@@ -40,7 +40,7 @@ fn futile_colocations(run: &SchedulerState<'_>, colocations: &[&Colocation], tar
 impl Schedule<'_> {
     /// The scheduler's run without the preferences that `placed` has shown to be futile. None if there are no further ones.
     ///
-    /// All other scores still count, so a switchover for an agent's score or a ban goes ahead.
+    /// All other scores still count, such as those of agents and bans.
     pub(super) fn without_futile_preferences(&self, placed: &Self) -> Option<Self> {
         let (run, cluster) = (&placed.run, &placed.run.cluster);
         let mut by_clone: BTreeMap<ResourceId, Vec<&Colocation>> = BTreeMap::new();

@@ -124,7 +124,7 @@ impl Schedule<'_> {
         let Some(unswayed) = unswayed else { return placed };
         // Each round leaves out further colocations, which ends the recursion.
         let unswayed = unswayed.placed().unwrap_or(unswayed);
-        // The switchover may be of use to another resource.
+        // The preferences count after all if more resources run with them.
         let is_worse = stranded_followers::places_more(&placed.as_ref().unwrap_or(self).run.cluster, &unswayed.run.cluster);
         if is_worse { placed } else { Some(unswayed) }
     }

@@ -44,8 +44,8 @@ pub(super) fn with_followers(cluster: &Cluster, resource: ResourceId) -> BTreeSe
     found
 }
 
-/// The nodes that could have the primary instead, if either run changes it. A healthy primary comes first, whatever its score, because it
-/// has all data. A replica with a lower score than the successor's may lack some.
+/// The other nodes that could have the primary, if `first` or `placed` promotes a new one. The present primary comes first whatever its
+/// score, because it has all data. Replicas with a lower score than the successor's are left out, because they may lack data.
 fn ties(first: &SchedulerState<'_>, placed: &SchedulerState<'_>, clone: ResourceId) -> Vec<NodeId> {
     let (cluster, instances) = (&placed.cluster, &placed[clone].children);
     let promoted = Vec::from_iter(instances.iter().copied().filter(|&at| cluster.next_role_of(at) == Role::Promoted));
